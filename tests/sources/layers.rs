@@ -29,7 +29,7 @@ const ENGINE: Layers = Layers {
         // The methods within a bound.
         "search", "zones", "engines", "bounded",
         // The methods without a bound.
-        "simulation", "evidence", "runs", "cutoff", "induction", "derived_bounds",
+        "simulation", "waiting", "evidence", "runs", "cutoff", "induction", "derived_bounds",
         // The plan, and the ways to call it.
         "plan", "check", "comparison", "interactive", "model", "random_testing", "generated_system",
         "__private",

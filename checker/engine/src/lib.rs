@@ -69,6 +69,7 @@ mod step;
 mod subject;
 mod support;
 mod task;
+mod waiting;
 mod zones;
 
 pub use generated_system::GeneratedSystem;

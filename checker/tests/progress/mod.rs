@@ -3,8 +3,10 @@
 mod beginnings;
 mod counters;
 mod deadlines;
+mod hangs;
 mod kept;
 mod random;
+mod random_hangs;
 
 use crate::plan::{planned, without_solver};
 use crate::unbounded::support::{certificate, confirm, declared, is_proved, pairs, rule, shown};

@@ -23,7 +23,7 @@ mod value_text;
 
 pub(crate) use counters::endless_counters;
 pub use default::with_derived_bound;
-pub(crate) use of_runs::{RuleBounds, bounds_of_rule, joint_bounds};
+pub(crate) use of_runs::{bounds_of_rule, joint_bounds};
 pub(crate) use results::{take_paths, take_proofs};
 pub(crate) use stuck_runs::may_be_due_to_bound;
 

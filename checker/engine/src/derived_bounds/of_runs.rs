@@ -25,14 +25,6 @@ const RUNS_FOR_KEYS: usize = 100;
 /// The random steps of each of these runs.
 const STEPS_FOR_KEYS: usize = 100;
 
-/// The bounds for one rule.
-pub(crate) struct RuleBounds {
-    /// Bounds of growing size. Each has every run of its predecessor.
-    pub(crate) growing: Vec<BoundSketch>,
-    /// The smallest bound with a second row, which can get in the way of the first row.
-    pub(crate) with_second_row: Option<BoundSketch>,
-}
-
 /// Short runs through the premises and the goals of some rules, with their keys and values.
 struct Samples<'a> {
     rules: Vec<&'a RunBody>,
@@ -103,9 +95,10 @@ pub(crate) fn joint_bounds(runs: &mut RandomRuns<'_, '_>) -> Vec<DerivedBound> {
     sketches.iter().map_while(|sketch| sketch.bound(runs.setting)).collect()
 }
 
-pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBody) -> RuleBounds {
+/// Derives bounds of growing size for one rule. Each has every run of its predecessor.
+pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBody) -> Vec<BoundSketch> {
     let system = runs.setting.declared_system;
-    let mut samples = Samples::new(runs, vec![rule]);
+    let samples = Samples::new(runs, vec![rule]);
 
     // Timers, messages and fair commands are sent for certain, so no bound may leave them out.
     let needed = &sent_for_certain(system, is_unlimited) | &commands_in(&samples.examples);
@@ -114,15 +107,8 @@ pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBod
 
     let mut growing =
         Vec::from([&needed, &on_same_entities, &all].map(|commands| samples.with_commands(system, commands)));
-    // The last bound differs from the one before it in that its clients never stop.
-    growing.push(samples.with_all_commands());
     growing.dedup();
-
-    samples.add_second_rows(runs);
-    let wider = samples.with_commands(system, &needed);
-    let has_gained_keys = wider != growing[0];
-    let with_second_row = if has_gained_keys { Some(wider) } else { None };
-    RuleBounds { growing, with_second_row }
+    growing
 }
 
 /// Returns true for a rule without `within`, which applies to a derived bound too.

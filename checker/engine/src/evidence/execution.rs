@@ -55,6 +55,7 @@ impl Evidence<'_> {
         self.keep_if_new(&run, &executed);
         if executed.is_complete() {
             self.keep_runs_to_premises(&run);
+            self.record_dead_ends(&run);
         }
 
         for rule in self.rules_of_runs() {

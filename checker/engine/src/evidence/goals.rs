@@ -10,6 +10,7 @@
 //! | `reach`, `hazard` | neither a proof nor a path | an example of its condition |
 //! | any of these | a proof by induction, and no path to its premise | an example of its premise |
 //! | liveness of one row | undecided, and no path to its premise | an example of its premise |
+//! | liveness | undecided after the ranks | a dead end |
 //! | about coverage | | an example of each cell, outcome and move that is missing |
 //!
 //! Examples are goals only while [`Evidence::seeks_examples`] is true, because a declared bound may supply them.
@@ -22,6 +23,7 @@ use crate::limits::Stop;
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind, RuleId, RuleRef};
 use crate::state_graph::Cell;
+use crate::waiting::PremiseTime;
 use selvedge_spec::ir::{CommandId, Effect, EntityId, MoveId, OutcomeId, Rule, RuleKind};
 use selvedge_spec::proof_scope::searched_condition;
 
@@ -37,11 +39,17 @@ pub(crate) enum PathGoal {
     Premise(usize),
     /// The declared rule with this index is broken, or has the example that it asks for.
     Decision(usize),
+    /// The liveness rule with this index is in a dead end.
+    DeadEnd(usize, PremiseTime),
 }
 
 impl PathGoal {
     pub(crate) fn is_about_rule(self) -> bool {
-        matches!(self, Self::Premise(_) | Self::Decision(_))
+        matches!(self, Self::Premise(_)) || self.decides_rule()
+    }
+
+    pub(crate) fn decides_rule(self) -> bool {
+        matches!(self, Self::Decision(_) | Self::DeadEnd(..))
     }
 }
 
@@ -182,6 +190,7 @@ impl<'a> Evidence<'a> {
             // These are the open liveness rules of one row whose premise no run has reached.
             goals.extend(self.liveness_without_premise().iter().map(|rule| PathGoal::Premise(rule.index)));
         }
+        goals.extend(self.dead_end_goals());
         goals
     }
 

@@ -68,6 +68,7 @@ use crate::options::Options;
 use crate::report::UnboundedReport;
 use crate::rules::{Kind, RuleId, RuleResult, rules_of};
 use crate::simulation::Run;
+use crate::waiting::DeadEnd;
 use goals::EarlierBounds;
 use kept::KeptProofs;
 use selvedge_report::report::SubjectKind;
@@ -112,6 +113,8 @@ pub(crate) struct Evidence<'a> {
     pub(crate) seen_worlds: Vec<(Arc<World>, i64)>,
     /// The first run to the premise of each liveness rule about one row, by the index of the rule.
     pub(crate) runs_to_premises: BTreeMap<usize, Run>,
+    /// The dead ends that runs are to reach. There are none until the ranks have failed.
+    pub(crate) dead_ends: Vec<DeadEnd<'a>>,
     /// The number of random runs.
     pub(crate) run_count: usize,
     /// The limit that ended the first random runs early.
@@ -162,6 +165,7 @@ impl<'a> Evidence<'a> {
             commands: Vec::new(),
             seen_worlds: Vec::new(),
             runs_to_premises: BTreeMap::new(),
+            dead_ends: Vec::new(),
             run_count: 0,
             runs_stop: None,
             row_limits: BTreeMap::new(),

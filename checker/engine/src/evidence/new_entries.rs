@@ -109,7 +109,9 @@ impl Evidence<'_> {
             PathGoal::Move(id, taken) => {
                 format!("path: to {}.{}", system.entity(id).name, system.entity(id).move_(taken).name)
             }
-            PathGoal::Premise(rule) | PathGoal::Decision(rule) => format!("path: for {}", system.rules[rule].name),
+            PathGoal::Premise(rule) | PathGoal::Decision(rule) | PathGoal::DeadEnd(rule, _) => {
+                format!("path: for {}", system.rules[rule].name)
+            }
         }];
 
         // `first` is the index of the world in which the run starts. A path without `from` starts in the world 0.

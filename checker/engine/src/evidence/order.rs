@@ -28,6 +28,8 @@ pub(crate) enum ProofMethod {
     /// Decides each liveness rule about one row, by a *rank* (numbers that fall while the row waits) or a *hang* (a
     /// fair run in which it waits for ever).
     Progress,
+    /// Seeks hangs of any number of rows: dead ends, as goals of the searches for paths, and cycles.
+    Hangs,
     /// Searches with one row and more, and with the values that the analysis derives from the constants.
     SmallBounds,
     /// A longer search with one row, if that is a proof.
@@ -50,7 +52,7 @@ pub(crate) enum ProofMethod {
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    pub(crate) const ALL: [Self; 20] = [
+    pub(crate) const ALL: [Self; 21] = [
         Self::Cutoffs,
         // It precedes the runs, which need not seek violations of what it proves.
         Self::Induction,
@@ -74,6 +76,8 @@ impl ProofMethod {
         Self::WideInference,
         // A rank may need what the inference has proved.
         Self::Progress,
+        // It follows the ranks, so a rule with a proof costs it nothing.
+        Self::Hangs,
         Self::LongCutoffs,
         // Once more, for the rules that are still open after all attempts at a proof.
         Self::FailingSteps,
@@ -103,6 +107,7 @@ impl ProofMethod {
             Self::Swarm => "swarm",
             Self::LongerSearch => "longer guided search",
             Self::Progress => "ranks and hangs",
+            Self::Hangs => "dead ends and cycles",
             Self::SmallBounds => "derived bound",
             Self::OneRow => "exhaustive derived bound",
             Self::PlainInference => "plain inference",

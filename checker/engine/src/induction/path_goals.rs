@@ -8,6 +8,7 @@ use super::claims::StepId;
 use crate::evidence::PathGoal;
 use crate::rules::premise;
 use crate::rules::row_liveness::RowLiveness;
+use crate::waiting::{DeadEnd, WaitingRule};
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::paths::{PossibleAnswer, SymbolicStep};
 use selvedge_smt::encoding::script::SmtScript;
@@ -20,7 +21,7 @@ use selvedge_spec::ir::{
 pub(super) fn conditions_of<'s>(system: &'s System, goals: &[PathGoal]) -> Vec<&'s Expr> {
     let mut conditions = Vec::new();
     for goal in goals {
-        if let PathGoal::Decision(rule) | PathGoal::Premise(rule) = goal {
+        if let PathGoal::Decision(rule) | PathGoal::Premise(rule) | PathGoal::DeadEnd(rule, _) = goal {
             conditions.extend(rule_conditions(&system.rules[*rule]));
         }
     }
@@ -33,6 +34,10 @@ pub(super) fn reaches(script: &mut SmtScript<'_>, goal: PathGoal, step: &Symboli
     match goal {
         PathGoal::Decision(rule) => decides(script, &system.rules[rule], step),
         PathGoal::Premise(rule) => decides(script, &premise_as_rule(system, rule), step),
+        PathGoal::DeadEnd(rule, time) => {
+            let condition = WaitingRule::of(system, rule).and_then(|rule| DeadEnd::of(rule).goal(time));
+            script.condition(&condition.unwrap_or(Expr::NEVER), true, &TermScope::world(Moment::After))
+        }
         PathGoal::Outcome(command, outcome) => answers_with(script, step, (command, outcome), &always()),
         // A cell is an outcome for a row in one state, or for a key without a row.
         PathGoal::Cell((command, state, outcome)) => {

@@ -1,15 +1,13 @@
 //! Checks the liveness rules within *derived* bounds, which the checker makes up from the values of random runs.
 //!
 //! It first searches a *joint* bound for all rules. If that is too large, each rule gets a bound with only the commands
-//! that it needs, which grows while the budget lasts. Either kind is also tried with a second row, which can starve the
-//! first. These searches can refute a rule. If it holds in them, the report proposes their bound for its `within`.
+//! that it needs, and further commands while the budget lasts. If a rule holds there, the report proposes that bound for
+//! its `within`. These searches can also refute a rule, and alone find the cycles in which time passes across rows.
 
 use super::budget::{BoundBudget, FOR_PATHS, LARGE_FOR_LIVENESS, SMALL_FOR_LIVENESS};
 use super::derived::{MAY_LACK_INPUT, limited_engine};
 use super::run::PlanRun;
-use crate::derived_bounds::{
-    BoundSketch, DerivedBound, RuleBounds, bounds_of_rule, endless_counters, joint_bounds, take_paths,
-};
+use crate::derived_bounds::{BoundSketch, DerivedBound, bounds_of_rule, endless_counters, joint_bounds, take_paths};
 use crate::evidence::{DerivedResult, Evidence};
 use crate::limits::Stop;
 use crate::report::{Report, RuleReport};
@@ -149,35 +147,16 @@ impl PlanRun<'_> {
         Some(wider.filter(is_no_worse).unwrap_or(narrow))
     }
 
-    /// Searches the bounds of one rule, and returns the search that gives its result.
+    /// Searches ever larger bounds for one rule, until one refutes the rule or cannot be searched to its end. Returns
+    /// the search that gives its result.
     fn search_own_bounds<'a>(&self, runs: &mut RandomRuns<'_, 'a>, rule: &'a Rule) -> Option<SearchedBound> {
         let RuleBody::Run(body) = &rule.body else { return None };
-        let RuleBounds { growing, with_second_row } = bounds_of_rule(runs, body);
-        let best = self.search_growing_bounds(runs.evidence, &growing, rule)?;
-
-        if best.count(Verdict::Holds) > 0
-            && let Some(sketch) = &with_second_row
-            && let Some(wider) = self.search_for_rule(runs.evidence, sketch, rule, SMALL_FOR_LIVENESS)
-            && wider.count(Verdict::Violated) > 0
-        {
-            return Some(wider);
-        }
-        Some(best)
-    }
-
-    /// Searches ever larger bounds for one rule, until one refutes the rule or cannot be searched to its end.
-    fn search_growing_bounds(
-        &self,
-        evidence: &mut Evidence<'_>,
-        growing: &[BoundSketch],
-        rule: &Rule,
-    ) -> Option<SearchedBound> {
         let mut largest_exhausted: Option<SearchedBound> = None;
-        for sketch in growing {
+        for sketch in &bounds_of_rule(runs, body) {
             // Once the rule holds in some bound, a larger one is only a further test.
             let has_held = largest_exhausted.as_ref().is_some_and(|it| it.count(Verdict::Holds) > 0);
             let budget = if has_held { SMALL_FOR_LIVENESS } else { LARGE_FOR_LIVENESS };
-            let Some(searched) = self.search_for_rule(evidence, sketch, rule, budget) else { continue };
+            let Some(searched) = self.search_for_rule(runs.evidence, sketch, rule, budget) else { continue };
 
             match searched.ending() {
                 Ending::Exhausted => largest_exhausted = Some(searched),

@@ -16,7 +16,7 @@ use crate::evidence::Evidence;
 use crate::induction::{Prover, ProverState, SolverTask};
 use crate::progress::Stage;
 use crate::rules::RuleId;
-use crate::runs::{RandomRuns, RunCorpus, SwarmEffort};
+use crate::runs::{RandomRuns, RunCorpus, SwarmEffort, seek_hangs};
 
 /// The evidence of one check, and the state of each method. Only the plan knows them all.
 pub(super) struct Methods<'e, 'a> {
@@ -85,7 +85,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             | ProofMethod::WideInference => evidence.has_open_rule(),
             ProofMethod::PathsToOutcomes => !evidence.coverage_goals().is_empty(),
             ProofMethod::PathsForRules => !evidence.rule_goals().is_empty(),
-            ProofMethod::LivenessInBounds => evidence.has_open_liveness(),
+            ProofMethod::Hangs | ProofMethod::LivenessInBounds => evidence.has_open_liveness(),
         }
     }
 
@@ -103,6 +103,12 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::GuidedSearch | ProofMethod::LongerSearch => self.runs().search_guided(),
             ProofMethod::RandomRuns => self.runs().run_randomly(),
             ProofMethod::Progress => self.decide_liveness(),
+            ProofMethod::Hangs => {
+                seek_hangs(&mut self.runs());
+                if self.evidence.seeks_dead_end() {
+                    self.use_solver(ProofMethod::PathsForRules);
+                }
+            }
             ProofMethod::Induction
             | ProofMethod::FailingSteps
             | ProofMethod::PlainInference

@@ -12,6 +12,7 @@
 //! | `targets` | the conditions that these two seek |
 //! | `acceleration` | computes the row after many equal rounds, for both |
 //! | `hangs` | seeks a fair run in which one row waits forever |
+//! | `lassos` | seeks such a run among any number of rows |
 //! | `aimed` | runs towards the command that a mutant has changed |
 //! | `shrinking` | makes a long run shorter by other numbers |
 //! | `alone` | the runs without other methods, for `selvedge mutants` and the test vectors |
@@ -26,6 +27,7 @@ pub(crate) mod exchange;
 mod guided;
 mod hangs;
 mod inputs;
+mod lassos;
 mod odds;
 mod probes;
 mod seeds;
@@ -39,6 +41,7 @@ mod text_lengths;
 pub(crate) use boundaries::constants_of;
 #[cfg(feature = "solver")]
 pub(crate) use hangs::HangSolver;
+pub(crate) use lassos::seek_hangs;
 pub(crate) use swarm::SwarmEffort;
 
 use crate::declaration::{CommandError, Declaration};

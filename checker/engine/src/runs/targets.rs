@@ -6,6 +6,7 @@
 use crate::evidence::PathGoal;
 use crate::rules::premise;
 use crate::rules::row_liveness::RowLiveness;
+use crate::waiting::{DeadEnd, WaitingRule};
 use selvedge_spec::ir::{Expr, RuleBody, RuleKind, StepBody, System};
 
 /// The maximum number of paths that are executed for one target. If it is still open then, they were false alarms.
@@ -26,9 +27,13 @@ pub(super) struct RuleTarget<'a> {
 impl<'a> RuleTarget<'a> {
     /// Returns `None` unless the goal is about a declared rule, and one world or step can show that it is reached.
     pub(super) fn new(system: &'a System, goal: PathGoal) -> Option<Self> {
+        if let PathGoal::DeadEnd(index, time) = goal {
+            let condition = DeadEnd::of(WaitingRule::of(system, index)?).goal(time)?;
+            return Some(Self { goal, condition, sought: true, steps: None, hits: 0 });
+        }
         let (PathGoal::Decision(index) | PathGoal::Premise(index)) = goal else { return None };
 
-        // The only goal of a rule `all x in E: P leads to Q` is its premise: some row has `P`, and not yet `Q`.
+        // The other goal of a rule `all x in E: P leads to Q` is its premise: some row has `P`, and not yet `Q`.
         if let Some(rule) = RowLiveness::of(system, index) {
             return Some(Self { goal, condition: rule.premise_of_some_row(), sought: true, steps: None, hits: 0 });
         }

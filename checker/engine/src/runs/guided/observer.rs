@@ -17,6 +17,7 @@ use crate::runs::stored::addressed_row;
 use crate::runs::targets::{MAX_HITS, RuleTarget};
 use crate::simulation::{Simulation, TakenStep};
 use crate::state_graph::Cell;
+use crate::waiting::is_at_rest;
 use selvedge_spec::interpret::{Input, Row, Scope, Value, World};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Sides, StateId, StepBody, System};
 use std::collections::BTreeSet;
@@ -65,7 +66,7 @@ impl<'a> Observer<'a> {
         self.goals = evidence.path_goals();
         self.behind_limits = self.goals.iter().filter_map(|goal| behind_limit(self.system, *goal)).collect();
 
-        let is_open_rule = |goal| matches!(goal, PathGoal::Decision(_)) && self.goals.contains(&goal);
+        let is_open_rule = |goal: PathGoal| goal.decides_rule() && self.goals.contains(&goal);
         let open_rules = self.targets.iter().filter(|target| is_open_rule(target.goal));
         self.rows.watch(open_rules.map(|target| &target.condition));
     }
@@ -82,7 +83,7 @@ impl<'a> Observer<'a> {
     }
 
     pub(super) fn seeks_decision(&self) -> bool {
-        self.goals.iter().any(|goal| matches!(goal, PathGoal::Decision(_)))
+        self.goals.iter().any(|goal| goal.decides_rule())
     }
 
     pub(super) fn seeks_move(&self) -> bool {
@@ -113,7 +114,8 @@ impl<'a> Observer<'a> {
         let mut raises_alarm = false;
         for target in self.targets.iter_mut().filter(|target| self.goals.contains(&target.goal)) {
             let has_sought_value = observe_target(self.system, target, step, sightings);
-            if has_sought_value && target.hits < MAX_HITS {
+            let needs_rest = matches!(target.goal, PathGoal::DeadEnd(..));
+            if has_sought_value && target.hits < MAX_HITS && (!needs_rest || is_at_rest(self.system, step.after)) {
                 target.hits += 1;
                 raises_alarm = true;
             }

@@ -1,0 +1,169 @@
+//! Seeks the hangs of any number of rows. [`waiting`](crate::waiting) defines the terms, and judges each run.
+//!
+//! Take a lock that a fair `Acquire` gives to a waiting job only while it is free. A *walk* begins with a *stem*, such as
+//! the run to a refusal of `Acquire`, and picks a waiter as its *victim*. It then takes random steps, but none that ends
+//! the victim's wait. So another job releases and acquires the lock, and the walk closes a fair cycle.
+//!
+//! The stems lead to both values of each part of a guard. Dead ends that lie deeper are goals of the other searches.
+
+use super::inputs::RandomInputs;
+use super::{FOUND_BY_RUN, MAX_SHORT_PATH_STEPS, RandomRuns, SwarmEffort};
+use crate::evidence::{Hang, HangEnd, Setting};
+use crate::rules::RuleId;
+use crate::simulation::{Run, RunStep};
+use crate::waiting::{DeadEnd, Duties, Trail, Waiter, WaitingRule, Watch, owed_deliveries};
+use selvedge_spec::ir::CommandId;
+
+/// The number of walks for one rule.
+const WALKS: usize = 600;
+
+/// The number of steps that a walk tries.
+const TRIES: usize = 80;
+
+/// Besides the forced commands, a walk has one in this many of the others.
+const CLIENT_ODDS: u8 = 3;
+
+/// Seeks a hang for each open liveness rule, and leaves their dead ends as goals for later methods.
+pub(crate) fn seek_hangs(runs: &mut RandomRuns<'_, '_>) {
+    let rules = open_rules(runs);
+    if rules.is_empty() {
+        return;
+    }
+
+    runs.run_at_least_once();
+    let mut stems = runs.runs_to_guards();
+    stems.extend(runs.runs_to_cells().cloned());
+    stems.retain(|stem| stem.steps.len() <= MAX_SHORT_PATH_STEPS);
+
+    runs.evidence.dead_ends = rules.iter().copied().map(DeadEnd::of).collect();
+    for rule in rules {
+        walk_from(runs, rule, &stems);
+    }
+    if runs.evidence.seeks_dead_end() {
+        runs.search_guided();
+    }
+    if runs.evidence.seeks_dead_end() {
+        runs.search_by_swarm(SwarmEffort::Usual);
+    }
+}
+
+/// Lists the open rules whose hangs can be judged.
+fn open_rules<'a>(runs: &RandomRuns<'_, 'a>) -> Vec<WaitingRule<'a>> {
+    // Timers or messages without any delay can keep time from passing, and such a run is no counterexample.
+    if runs.setting.bound.is_some_and(|bound| bound.delay.contains(&Some(0))) {
+        return Vec::new();
+    }
+
+    let system = runs.setting.declared_system;
+    let open = (0..system.rules.len()).filter(|index| runs.evidence.is_open_liveness(*index));
+    open.filter_map(|index| WaitingRule::of(system, index)).collect()
+}
+
+/// Walks from each stem in turn, and records the first hang.
+fn walk_from<'a>(runs: &mut RandomRuns<'_, 'a>, rule: WaitingRule<'a>, stems: &[Run]) {
+    let Some(duties) = Duties::of(rule) else { return };
+    let setting = runs.setting;
+    let mut walker = Walker { rule, duties: &duties, dead_end: DeadEnd::of(rule), inputs: runs.random_inputs() };
+
+    let stems: Vec<_> = stems.iter().map(|run| Stem::new(setting, rule, run)).collect();
+    for stem in stems.iter().cycle().take(WALKS) {
+        if runs.evidence.stop().is_some() || !runs.evidence.is_open_liveness(rule.index) {
+            return;
+        }
+
+        match walker.walk(stem) {
+            Some(WalkEnd::DeadEnd(run)) => runs.evidence.follow(run, FOUND_BY_RUN),
+            Some(WalkEnd::Cycle(run)) => {
+                let run = run.shortened(|shorter| walker.hang_with_cycle(setting, shorter).is_some());
+                if let Some(hang) = walker.hang_with_cycle(setting, &run) {
+                    runs.evidence.record_hang(RuleId::declared(rule.index), &hang);
+                }
+            }
+            None => {}
+        }
+    }
+}
+
+struct Stem<'a> {
+    /// Each of its steps has an effect.
+    run: Run,
+    end: Watch<'a>,
+}
+
+impl<'a> Stem<'a> {
+    fn new(setting: &Setting<'a>, rule: WaitingRule<'a>, run: &Run) -> Self {
+        let mut end = Watch::new(rule, setting.simulation(run.first));
+        Self { run: Run { first: run.first, steps: end.take_all(&run.steps) }, end }
+    }
+}
+
+/// The hang that a walk has found, with its whole run.
+enum WalkEnd {
+    DeadEnd(Run),
+    Cycle(Run),
+}
+
+struct Walker<'d, 'a> {
+    rule: WaitingRule<'a>,
+    duties: &'d Duties<'a>,
+    dead_end: DeadEnd<'a>,
+    inputs: RandomInputs<'a>,
+}
+
+impl<'a> Walker<'_, 'a> {
+    fn walk(&mut self, stem: &Stem<'a>) -> Option<WalkEnd> {
+        self.choose_commands();
+        let mut run = stem.run.clone();
+        let mut trail = Trail::new(self.duties, stem.end.clone());
+        let mut victim = None;
+        let mut tries = 0..TRIES;
+
+        loop {
+            if self.dead_end.is_reached(&trail.watch) {
+                return Some(WalkEnd::DeadEnd(run));
+            }
+            if trail.fair_cycle().is_some() {
+                return Some(WalkEnd::Cycle(run));
+            }
+
+            victim = victim.or_else(|| self.choose_victim(&trail.watch));
+            run.steps.push(tries.find_map(|_| {
+                let step = self.draw_step(&trail.watch)?;
+                trail.take(&step, victim.as_ref()).then_some(step)
+            })?);
+        }
+    }
+
+    fn choose_commands(&mut self) {
+        let forced = self.rule.forced_outcomes();
+        let mut commands: Vec<_> = (0..self.rule.system.commands.len()).map(CommandId).collect();
+        commands.retain(|id| forced.contains_key(id) || self.inputs.one_in(CLIENT_ODDS));
+        self.inputs.change_style_to_only(commands.into_iter());
+    }
+
+    fn choose_victim(&mut self, watch: &Watch<'_>) -> Option<Waiter> {
+        let waiters: Vec<_> = watch.waiters().map(|(waiter, _)| waiter).collect();
+        self.inputs.random.choice(waiters).cloned()
+    }
+
+    /// Draws a step. Owed messages come soon, and time passes only towards a timer.
+    fn draw_step(&mut self, watch: &Watch<'_>) -> Option<RunStep> {
+        let simulation = &watch.simulation;
+        let waits = simulation.timers().filter(|(_, due)| *due > simulation.now);
+        let mut pending = owed_deliveries(simulation);
+        pending.extend(waits.map(|(_, due)| RunStep::Wait(due - simulation.now)).take(1));
+
+        if !pending.is_empty() && self.inputs.random.bool() {
+            return self.inputs.random.choice(pending);
+        }
+        self.inputs.command(simulation)
+    }
+
+    /// Returns the hang of a run that ends with a fair cycle.
+    fn hang_with_cycle(&self, setting: &Setting<'a>, run: &Run) -> Option<Hang> {
+        let mut trail = Trail::new(self.duties, Watch::new(self.rule, setting.simulation(run.first)));
+        let steps: Vec<_> = run.steps.iter().filter(|step| trail.take(step, None)).cloned().collect();
+        let stem = steps.len() - trail.fair_cycle()?;
+        Some(Hang { run: Run { first: run.first, steps }, stem, end: HangEnd::Cycle })
+    }
+}
