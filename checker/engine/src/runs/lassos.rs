@@ -7,21 +7,29 @@
 //! The stems lead to both values of each part of a guard. Dead ends that lie deeper are goals of the other searches.
 
 use super::inputs::RandomInputs;
+use super::odds::Odds;
 use super::{FOUND_BY_RUN, MAX_SHORT_PATH_STEPS, RandomRuns, SwarmEffort};
 use crate::evidence::{Hang, HangEnd, Setting};
 use crate::rules::RuleId;
+use crate::simulation::tenants::share_tenant;
 use crate::simulation::{Run, RunStep};
-use crate::waiting::{DeadEnd, Duties, Trail, Waiter, WaitingRule, Watch, owed_deliveries};
+use crate::waiting::{DeadEnd, Duties, Trail, Waiter, WaitingRule, Watch, bring_to_rest, owed_deliveries};
 use selvedge_spec::ir::CommandId;
 
-/// The number of walks for one rule.
-const WALKS: usize = 600;
+/// The number of steps that all walks for one rule try.
+const TOTAL_TRIES: usize = 100_000;
 
-/// The number of steps that a walk tries.
-const TRIES: usize = 80;
+/// The maximum number of steps of a walk.
+const MAX_STEPS: usize = 60;
 
-/// Besides the forced commands, a walk has one in this many of the others.
-const CLIENT_ODDS: u8 = 3;
+/// A walk ends once it has tried this many steps in a row in vain.
+const PATIENCE: usize = 40;
+
+/// One in this many walks can begin with any stem. The others take one after which something waits.
+const ANY_STEM_ODDS: u8 = 4;
+
+/// The shares of the forced commands and of the others that a walk may use, in sixteenths. Each walk draws one pair.
+const COMMAND_SHARES: [(u8, u8); 4] = [(16, 0), (16, 5), (16, 5), (5, 5)];
 
 /// Seeks a hang for each open liveness rule, and leaves their dead ends as goals for later methods.
 pub(crate) fn seek_hangs(runs: &mut RandomRuns<'_, '_>) {
@@ -59,18 +67,22 @@ fn open_rules<'a>(runs: &RandomRuns<'_, 'a>) -> Vec<WaitingRule<'a>> {
     open.filter_map(|index| WaitingRule::of(system, index)).collect()
 }
 
-/// Walks from each stem in turn, and records the first hang.
+/// Walks from random stems, and records the first hang.
 fn walk_from<'a>(runs: &mut RandomRuns<'_, 'a>, rule: WaitingRule<'a>, stems: &[Run]) {
     let Some(duties) = Duties::of(rule) else { return };
     let setting = runs.setting;
-    let mut walker = Walker { rule, duties: &duties, dead_end: DeadEnd::of(rule), inputs: runs.random_inputs() };
+    let inputs = runs.random_inputs();
+    let mut walker = Walker { rule, duties: &duties, dead_end: DeadEnd::of(rule), inputs, tries: 0 };
 
     let stems: Vec<_> = stems.iter().map(|run| Stem::new(setting, rule, run)).collect();
-    for stem in stems.iter().cycle().take(WALKS) {
-        if runs.evidence.stop().is_some() || !runs.evidence.is_open_liveness(rule.index) {
-            return;
-        }
+    let waiting: Vec<_> = stems.iter().filter(|stem| stem.end.waiters().next().is_some()).collect();
+    while walker.tries < TOTAL_TRIES && runs.evidence.stop().is_none() && runs.evidence.is_open_liveness(rule.index) {
+        let random = &mut walker.inputs.random;
+        let preferred = if random.one_in(ANY_STEM_ODDS) { None } else { random.choice(&waiting).copied() };
+        let Some(stem) = preferred.or_else(|| random.choice(&stems)) else { return };
 
+        // A hang that cannot be recorded, as one beyond the limit of depth, must not be free.
+        walker.tries += 1 + stem.run.steps.len();
         match walker.walk(stem) {
             Some(WalkEnd::DeadEnd(run)) => runs.evidence.follow(run, FOUND_BY_RUN),
             Some(WalkEnd::Cycle(run)) => {
@@ -108,6 +120,8 @@ struct Walker<'d, 'a> {
     duties: &'d Duties<'a>,
     dead_end: DeadEnd<'a>,
     inputs: RandomInputs<'a>,
+    /// The work so far.
+    tries: usize,
 }
 
 impl<'a> Walker<'_, 'a> {
@@ -116,9 +130,8 @@ impl<'a> Walker<'_, 'a> {
         let mut run = stem.run.clone();
         let mut trail = Trail::new(self.duties, stem.end.clone());
         let mut victim = None;
-        let mut tries = 0..TRIES;
 
-        loop {
+        for _ in 0..MAX_STEPS {
             if self.dead_end.is_reached(&trail.watch) {
                 return Some(WalkEnd::DeadEnd(run));
             }
@@ -127,17 +140,30 @@ impl<'a> Walker<'_, 'a> {
             }
 
             victim = victim.or_else(|| self.choose_victim(&trail.watch));
-            run.steps.push(tries.find_map(|_| {
-                let step = self.draw_step(&trail.watch)?;
-                trail.take(&step, victim.as_ref()).then_some(step)
-            })?);
+            run.steps.push((0..PATIENCE).find_map(|_| self.try_step(&mut trail, victim.as_ref()))?);
         }
+        None
+    }
+
+    /// Takes a random step, unless it ends the wait of the victim, at once or by its messages.
+    fn try_step(&mut self, trail: &mut Trail<'_, 'a>, victim: Option<&Waiter>) -> Option<RunStep> {
+        self.tries += 1;
+        let step = self.draw_step(&trail.watch)?;
+        let keeps_waiting = |after: &Watch<'a>| {
+            let Some(victim) = victim else { return true };
+            let mut at_rest = after.clone();
+            bring_to_rest(&mut at_rest);
+            after.is_waiting(victim) && at_rest.is_waiting(victim)
+        };
+        trail.take(&step, keeps_waiting).then_some(step)
     }
 
     fn choose_commands(&mut self) {
         let forced = self.rule.forced_outcomes();
+        let (of_forced, of_others) = self.inputs.one_of(&COMMAND_SHARES);
         let mut commands: Vec<_> = (0..self.rule.system.commands.len()).map(CommandId).collect();
-        commands.retain(|id| forced.contains_key(id) || self.inputs.one_in(CLIENT_ODDS));
+        commands
+            .retain(|id| self.inputs.random.sixteenths(if forced.contains_key(id) { of_forced } else { of_others }));
         self.inputs.change_style_to_only(commands.into_iter());
     }
 
@@ -156,13 +182,22 @@ impl<'a> Walker<'_, 'a> {
         if !pending.is_empty() && self.inputs.random.bool() {
             return self.inputs.random.choice(pending);
         }
-        self.inputs.command(simulation)
+
+        let mut step = self.inputs.command(simulation)?;
+        // A random key would rarely be that of the row on which a forced command is enabled.
+        if let RunStep::Command(id, input) = &mut step
+            && let Some(key) = self.inputs.random.choice(self.dead_end.keys_enabling(*id, &simulation.world))
+        {
+            input.0[self.rule.system.command(*id).key_input] = Some(key.clone());
+            share_tenant(self.rule.system, *id, input);
+        }
+        Some(step)
     }
 
     /// Returns the hang of a run that ends with a fair cycle.
     fn hang_with_cycle(&self, setting: &Setting<'a>, run: &Run) -> Option<Hang> {
         let mut trail = Trail::new(self.duties, Watch::new(self.rule, setting.simulation(run.first)));
-        let steps: Vec<_> = run.steps.iter().filter(|step| trail.take(step, None)).cloned().collect();
+        let steps: Vec<_> = run.steps.iter().filter(|step| trail.take(step, |_| true)).cloned().collect();
         let stem = steps.len() - trail.fair_cycle()?;
         Some(Hang { run: Run { first: run.first, steps }, stem, end: HangEnd::Cycle })
     }

@@ -2,16 +2,14 @@
 
 use super::cone::Cone;
 use super::enabling::{Enabling, some_row};
+use super::messages::{bring_to_rest, is_at_rest};
 use super::weakening::{Atom, and, or, weakened};
 use super::{WaitingRule, Watch};
-use crate::simulation::{PossibleDelivery, RunStep, Simulation, is_isolated};
-use selvedge_spec::interpret::Scope;
-use selvedge_spec::ir::build::not;
-use selvedge_spec::ir::{EntityId, Expr, Root, StateId, System};
-use std::collections::BTreeSet;
-
-/// The maximum number of messages that are delivered after a run, to bring it to rest.
-const MAX_DELIVERIES: usize = 16;
+use crate::simulation::{RunStep, Simulation, is_isolated};
+use selvedge_spec::interpret::{Scope, Value, World};
+use selvedge_spec::ir::build::{compare, not};
+use selvedge_spec::ir::{CommandId, Comparison, EntityId, Expr, Literal, Root, Rows, StateId};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The time at which a waiter has met the premise. A world does not show its past, so a goal with `Earlier` can raise
 /// false alarms. It is a goal of its own, which a search can give up without the other.
@@ -24,6 +22,7 @@ pub(crate) enum PremiseTime {
 /// The dead ends of one rule.
 pub(crate) struct DeadEnd<'a> {
     pub(crate) rule: WaitingRule<'a>,
+    enablings: Vec<Enabling>,
     /// The condition that nothing is enabled on the waiting row.
     of_waiter: Expr,
     /// The condition that nothing is enabled elsewhere.
@@ -34,8 +33,15 @@ impl<'a> DeadEnd<'a> {
     pub(crate) fn of(rule: WaitingRule<'a>) -> Self {
         let enablings = enablings(rule, &Cone::of(rule));
         let on_waiter = enablings.iter().filter(|it| Some(it.entity) == rule.body.entity).map(|it| it.on_row.clone());
-        let elsewhere = if depends_on_other_rows(rule) { anywhere(&enablings) } else { Expr::NEVER };
-        Self { rule, of_waiter: negation(&or(on_waiter)), of_world: negation(&elsewhere) }
+        let of_waiter = negation(&or(on_waiter));
+        let of_world = if depends_on_other_rows(rule) { none_holds(&enablings) } else { Expr::ALWAYS };
+        Self { rule, enablings, of_waiter, of_world }
+    }
+
+    /// Lists the keys of the rows on which a forced command may keep a world from being a dead end.
+    pub(crate) fn keys_enabling<'w>(&'w self, id: CommandId, world: &'w World) -> Vec<&'w Value> {
+        let of_command = self.enablings.iter().filter(|enabling| enabling.command == id);
+        of_command.flat_map(|enabling| enabling.rows_in(self.rule.system, world)).map(|row| &row.key).collect()
     }
 
     /// Returns true if a run has come to a dead end.
@@ -48,24 +54,21 @@ impl<'a> DeadEnd<'a> {
 
     /// Returns true if no forced step changes anything in a dead end, not even outside the cone.
     pub(crate) fn is_standstill(&self, end: &Simulation<'_>) -> bool {
-        let is_enabled = anywhere(&enablings(self.rule, &Cone::whole(self.rule.system)));
-        self.holds_in(end, &negation(&is_enabled))
+        self.holds_in(end, &none_holds(&enablings(self.rule, &Cone::whole(self.rule.system))))
     }
 
-    /// Returns the steps with an effect up to the first dead end of a run. After its last step, the run goes on while
-    /// messages are accepted.
+    /// Returns the steps with an effect up to the first dead end of a run. If it has none, it is brought to rest.
     pub(crate) fn steps_to(&self, first: Simulation<'a>, steps: &[RunStep]) -> Option<Vec<RunStep>> {
         let mut watch = Watch::new(self.rule, first);
         let mut taken = Vec::new();
         let mut rest = steps.iter();
-        let mut deliveries = 0..MAX_DELIVERIES;
 
         while !self.is_reached(&watch) {
-            let step = rest.find(|step| watch.take(step).is_some()).cloned().or_else(|| {
-                deliveries.next()?;
-                owed_deliveries(&watch.simulation).into_iter().find(|step| watch.take(step).is_some())
-            });
-            taken.push(step?);
+            let Some(step) = rest.find(|step| watch.take(step).is_some()) else {
+                taken.extend(bring_to_rest(&mut watch));
+                return self.is_reached(&watch).then_some(taken);
+            };
+            taken.push(step.clone());
         }
         Some(taken)
     }
@@ -126,8 +129,19 @@ fn enablings(rule: WaitingRule<'_>, cone: &Cone<'_>) -> Vec<Enabling> {
     rule.forced_outcomes().iter().map(|(id, outcomes)| Enabling::new(rule.system, cone, *id, outcomes)).collect()
 }
 
-fn anywhere(enablings: &[Enabling]) -> Expr {
-    or(enablings.iter().map(Enabling::anywhere))
+/// Returns the condition that no enabling condition holds for any key. It counts the rows, so a search sees whether they
+/// become fewer.
+fn none_holds(enablings: &[Enabling]) -> Expr {
+    let mut by_entity: BTreeMap<EntityId, Vec<Expr>> = BTreeMap::new();
+    for enabling in enablings.iter().filter(|enabling| enabling.on_row != Expr::NEVER) {
+        by_entity.entry(enabling.entity).or_default().push(enabling.on_row.clone());
+    }
+
+    let on_no_row = by_entity.into_iter().map(|(entity, conditions)| {
+        let enabled_rows = Expr::Count(Rows { entity, condition: or(conditions).into() });
+        compare(Comparison::Le, enabled_rows, Expr::Literal(Literal::Int(0)))
+    });
+    and(enablings.iter().map(|enabling| negation(&enabling.without_row)).chain(on_no_row))
 }
 
 fn negation(condition: &Expr) -> Expr {
@@ -149,18 +163,4 @@ fn is_possible_in(state: StateId, condition: &Expr, value: bool) -> bool {
         if let Expr::In(Root::Bound(0), states) = atom { Atom::Is(states.contains(&state)) } else { Atom::Kept }
     };
     weakened(condition, value, &given_state) != Expr::NEVER
-}
-
-/// Returns true if each owed message is rejected, by commands that would do so at any later time too.
-pub(crate) fn is_at_rest(system: &System, simulation: &Simulation<'_>) -> bool {
-    owed_deliveries(simulation).iter().all(|delivery| {
-        simulation.clone().take(delivery).is_some_and(|taken| {
-            !taken.has_effect && taken.cells.iter().all(|(id, ..)| !system.command(*id).reads_clock())
-        })
-    })
-}
-
-/// Lists the deliveries that a fair run cannot leave out.
-pub(crate) fn owed_deliveries(simulation: &Simulation<'_>) -> Vec<RunStep> {
-    simulation.deliveries().into_iter().filter(|it| it.is_owed).map(PossibleDelivery::into_step).collect()
 }

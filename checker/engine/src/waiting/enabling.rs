@@ -10,6 +10,7 @@
 use super::cone::Cone;
 use super::test_points::{NumberInput, input_path, reads_input};
 use super::weakening::{Atom, or, weakened};
+use selvedge_spec::interpret::{Row, Scope, World};
 use selvedge_spec::ir::{
     Binder, Command, CommandId, EntityId, Expr, ListQuery, Lookup, OutcomeId, Path, Root, Slot, Step, System,
 };
@@ -20,6 +21,7 @@ const MAX_COPIES: usize = 32;
 
 /// The enabling conditions of some outcomes of one command.
 pub(super) struct Enabling {
+    pub(super) command: CommandId,
     /// The entity that the command addresses.
     pub(super) entity: EntityId,
     /// The condition for a key with a row, which it reads as the outermost bound row.
@@ -39,15 +41,18 @@ impl Enabling {
             weakened(condition, true, &|atom| Atom::unknown_if(is_unknown(atom)))
         };
         Self {
+            command: id,
             entity: command.entity,
             on_row: without_rest(&addressed.if_present(&condition)),
             without_row: without_rest(&addressed.if_absent(&condition)),
         }
     }
 
-    /// Returns the condition for any key.
-    pub(super) fn anywhere(&self) -> Expr {
-        or([self.without_row.clone(), some_row(self.entity, self.on_row.clone())])
+    /// Lists the rows on which the command may be enabled. A condition that cannot be evaluated excludes none.
+    pub(super) fn rows_in<'w>(&'w self, system: &'w System, world: &'w World) -> impl Iterator<Item = &'w Row> {
+        world.rows(self.entity).filter(move |row| {
+            !matches!(Scope::world(system, world).with_bound_row(self.entity, row).holds(&self.on_row), Ok(false))
+        })
     }
 }
 

@@ -24,6 +24,7 @@
 //! | `watch` | the rules to which this applies, and their waiters along a run |
 //! | `cone` | the cone of a rule, and the condition under which an outcome changes it |
 //! | `enabling`, `weakening`, `test_points` | remove the inputs and the clock from that condition |
+//! | `messages` | tells whether a world is at rest |
 //! | `dead_end` | recognises a dead end, and states it as a goal for the searches |
 //! | `trail` | recognises a hang that repeats some steps |
 
@@ -32,11 +33,13 @@
 mod cone;
 mod dead_end;
 mod enabling;
+mod messages;
 mod test_points;
 mod trail;
 mod watch;
 mod weakening;
 
-pub(crate) use dead_end::{DeadEnd, PremiseTime, is_at_rest, owed_deliveries};
+pub(crate) use dead_end::{DeadEnd, PremiseTime};
+pub(crate) use messages::{bring_to_rest, is_at_rest, owed_deliveries};
 pub(crate) use trail::{Duties, Trail};
 pub(crate) use watch::{Waiter, WaitingRule, Watch};

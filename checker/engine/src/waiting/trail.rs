@@ -5,13 +5,13 @@
 //! that has no running timer, reads no clock, and begins in a world in which no message is owed.
 
 use super::cone::Cone;
-use super::dead_end::owed_deliveries;
 use super::enabling::Enabling;
-use super::{Waiter, WaitingRule, Watch};
+use super::messages::owed_deliveries;
+use super::{WaitingRule, Watch};
 use crate::rules::row_liveness::covers;
 use crate::simulation::{RunStep, TakenStep};
 use selvedge_spec::interpret::{Scope, Value, World};
-use selvedge_spec::ir::{EntityId, Expr};
+use selvedge_spec::ir::EntityId;
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -55,16 +55,14 @@ impl<'a> Duties<'a> {
 
     /// Lists the duties whose commands a world may enable.
     fn enabled_in(&self, world: &World) -> BTreeSet<Duty> {
-        let scope = Scope::world(self.rule.system, world);
-        let may_hold = |scope: &Scope<'_>, condition: &Expr| !matches!(scope.holds(condition), Ok(false));
-
+        let system = self.rule.system;
         let mut enabled = BTreeSet::new();
-        for (assumption, Enabling { entity, on_row, without_row }) in &self.enablings {
-            if may_hold(&scope, without_row) {
+        for (assumption, enabling) in &self.enablings {
+            if !matches!(Scope::world(system, world).holds(&enabling.without_row), Ok(false)) {
                 enabled.insert(self.duty(*assumption, DutyKeys::WithoutRow));
             }
-            for row in world.rows(*entity).filter(|row| may_hold(&scope.clone().with_bound_row(*entity, row), on_row)) {
-                enabled.insert(self.duty(*assumption, DutyKeys::Row(*entity, row.key.clone())));
+            for row in enabling.rows_in(system, world) {
+                enabled.insert(self.duty(*assumption, DutyKeys::Row(enabling.entity, row.key.clone())));
             }
         }
         enabled
@@ -123,11 +121,11 @@ impl<'d, 'a> Trail<'d, 'a> {
         Self { duties, watch, visits: Vec::new() }
     }
 
-    /// Takes a step and returns true, unless the watch skips it or it ends the wait of the `victim`.
-    pub(crate) fn take(&mut self, step: &RunStep, victim: Option<&Waiter>) -> bool {
+    /// Takes a step and returns true, unless the watch skips it or the run after it is not wanted.
+    pub(crate) fn take(&mut self, step: &RunStep, is_wanted: impl FnOnce(&Watch<'a>) -> bool) -> bool {
         let mut next = self.watch.clone();
         let Some(taken) = next.take(step) else { return false };
-        if victim.is_some_and(|victim| !next.is_waiting(victim)) {
+        if !is_wanted(&next) {
             return false;
         }
 
