@@ -11,7 +11,7 @@ command -v z3 >/dev/null || { echo "error: \`z3\` is not installed (Debian: z3)"
 
 methods=(
     'arrangements' 'arrangements, without Z3' 'postponed arrangements' 'random runs' 'guided search' 'swarm' 'longer guided search'
-    'derived bound' 'exhaustive derived bound' 'ranks and hangs' 'search within a bound' 'paths from Z3'
+    'derived bound' 'exhaustive derived bound' 'ranks and hangs' 'dead ends and cycles' 'search within a bound' 'paths from Z3'
     'induction' 'plain inference' 'polyhedral inference' 'wide inference'
 )
 count=${1:-1000000}

@@ -154,7 +154,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     /// 1. known runs with other numbers, until half of the budget is spent;
     /// 2. random variations, until all of it is spent. A brief search ends here;
     /// 3. runs that exhaust a supply, such as free ids, with further work;
-    /// 4. the few *dead ends*: earlier runs that got stuck when they sent only fair commands.
+    /// 4. a few earlier runs that got stuck when they sent only fair commands.
     fn run(&mut self, suspects: &[Run]) -> Option<Hang> {
         let budget = self.effort.steps();
         let mut stems = self.first_stems(suspects);
@@ -169,7 +169,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         stems.extend(self.stems_at_limits());
         self.try_at_random(&mut stems, budget)
             .or_else(|| self.try_exhausted_stems(&stems, budget / 4))
-            .or_else(|| self.try_dead_ends())
+            .or_else(|| self.try_stuck_rows())
     }
 
     /// Spends `further_work` on repeating a command after each stem until it changes nothing more, and as much on

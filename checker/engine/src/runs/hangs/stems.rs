@@ -107,8 +107,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
 
     /// Tries the runs after which the *swarm*, a set of long random runs, got stuck when it sent only fair commands.
     /// They are few, so the budget does not apply.
-    pub(super) fn try_dead_ends(&mut self) -> Option<Hang> {
-        self.runs.runs_to_dead_ends(self.rule).iter().find_map(|run| {
+    pub(super) fn try_stuck_rows(&mut self) -> Option<Hang> {
+        self.runs.runs_to_stuck_rows(self.rule).iter().find_map(|run| {
             let stem = self.walk(&steps_of_last_row(self.rule.system, run));
             if stem.waits { self.hang_with_fair_commands(&stem) } else { None }
         })

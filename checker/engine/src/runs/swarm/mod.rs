@@ -24,12 +24,11 @@
 //! | `leaps` | skips the rounds before a boundary that is millions of steps away |
 //! | `paths`, `goals` | list the steps to a row, and execute those that reach a goal |
 //! | `samples` | hands rows to the inference of invariants |
-//! | `dead_ends` | suggests where a row may wait forever |
+//! | `stuck_rows` | suggests where a row may wait forever |
 //!
 //! The budget is counted in *work*, of which a unit is about one evaluation of a guard or a number.
 
 mod archive;
-mod dead_ends;
 mod goals;
 mod leaps;
 mod legs;
@@ -47,6 +46,7 @@ mod rollout;
 mod row_change;
 mod samples;
 mod solving;
+mod stuck_rows;
 mod terms;
 #[cfg(test)]
 mod tests;

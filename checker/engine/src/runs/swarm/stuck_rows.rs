@@ -40,7 +40,7 @@ const MAX_SUSPECTS: usize = 4;
 
 impl RandomRuns<'_, '_> {
     /// Lists a few short runs after which a row seems to wait forever.
-    pub(in crate::runs) fn runs_to_dead_ends(&mut self, rule: RowLiveness<'_>) -> Vec<Run> {
+    pub(in crate::runs) fn runs_to_stuck_rows(&mut self, rule: RowLiveness<'_>) -> Vec<Run> {
         // A rollout has a single row, so it suits only a system in which each command and rule concerns one row.
         if !self.setting.needs_one_row() {
             return Vec::new();
@@ -55,14 +55,14 @@ impl RandomRuns<'_, '_> {
 
         // The fair rollouts get their own share of work.
         swarm.max_work += WORK;
-        swarm.archive.rows().into_iter().filter_map(|row| swarm.dead_end_after(row, rule)).take(MAX_SUSPECTS).collect()
+        swarm.archive.rows().into_iter().filter_map(|row| swarm.stuck_run_after(row, rule)).take(MAX_SUSPECTS).collect()
     }
 }
 
 impl Swarm<'_, '_, '_> {
     /// Runs the fair commands from a waiting row. If they get stuck or go in circles while it still waits, returns the
     /// run up to the last step that has shown a new state or new margins.
-    fn dead_end_after(&mut self, start: Rc<ArchivedRow>, rule: RowLiveness<'_>) -> Option<Run> {
+    fn stuck_run_after(&mut self, start: Rc<ArchivedRow>, rule: RowLiveness<'_>) -> Option<Run> {
         // `needs_one_row` has ensured that the first world is empty.
         let waiting = WaitTest { rule, empty_world: &self.runs.setting.first[0] };
         if !self.has_budget() || !waiting.begins_in(&start.timed) {
