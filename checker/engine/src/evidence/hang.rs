@@ -137,36 +137,37 @@ fn actions_in(executed: &ExecutedPath, steps: usize) -> Option<usize> {
     }
 }
 
-/// Says how a run goes on after `stem` actions. Every format has its own words for an exact cycle. Returns `None` for an
-/// end that names fields or states, unless the rule is about one row.
-fn describe(rule: Option<RowLiveness<'_>>, hang: &Hang, stem: usize) -> Option<String> {
-    let entity = rule.map(|rule| rule.system.entity(rule.entity));
-    let after = format!("This fair run never satisfies the rule: after {}", plural(stem, "step"));
-    Some(match &hang.end {
-        HangEnd::Cycle => String::new(),
-        HangEnd::DeadEnd => format!("{after}, no fair command, timer or message can change what it waits for."),
-        HangEnd::CycleApartFrom(fields) => {
-            let entity = entity?;
-            let fields = listed(fields.iter().map(|field| entity.field(*field).name.as_str()), "and");
-            match hang.run.steps.len() - hang.stem {
-                0 => format!("{after}, the fair commands change nothing but {fields}."),
-                1 => format!("{after}, step {} repeats forever, and only {fields} can differ.", hang.stem + 1),
-                _ => format!(
-                    "{after}, steps {} to {} repeat forever, and only {fields} can differ.",
-                    hang.stem + 1,
-                    hang.run.steps.len()
-                ),
-            }
-        }
-        HangEnd::Trap(states) => {
-            let (rule, entity) = rule.zip(entity)?;
-            let commands = &rule.fair_commands() | &rule.timers().collect();
-            let (leave, reach) = if commands.len() == 1 { ("leaves", "reaches") } else { ("leave", "reach") };
-            let commands = listed(commands.iter().map(|id| rule.system.command(*id).name.as_str()), "and");
-            let states = listed(states.iter().map(|state| entity.state(*state).name.as_str()), "or");
-            format!("{after}, {commands} never {leave} {states}, and never {reach} the goal. Z3 proved that.")
-        }
-    })
+/// Says how a run goes on after `stem` actions. Every format has its own words for an exact cycle. An end that names
+/// fields or states needs the rule about one row to which they belong.
+fn describe(of_row: Option<RowLiveness<'_>>, hang: &Hang, stem: usize) -> Option<String> {
+    let rest = match &hang.end {
+        HangEnd::Cycle => return Some(String::new()),
+        HangEnd::DeadEnd => "no fair command, timer or message can change what it waits for.".to_owned(),
+        HangEnd::CycleApartFrom(fields) => describe_cycle(of_row?, hang, fields),
+        HangEnd::Trap(states) => describe_trap(of_row?, states),
+    };
+    Some(format!("This fair run never satisfies the rule: after {}, {rest}", plural(stem, "step")))
+}
+
+fn describe_cycle(rule: RowLiveness<'_>, hang: &Hang, differing: &BTreeSet<FieldId>) -> String {
+    let entity = rule.system.entity(rule.entity);
+    let fields = listed(differing.iter().map(|field| entity.field(*field).name.as_str()), "and");
+    let first = hang.stem + 1;
+    let last = hang.run.steps.len();
+    match last - hang.stem {
+        0 => format!("the fair commands change nothing but {fields}."),
+        1 => format!("step {first} repeats forever, and only {fields} can differ."),
+        _ => format!("steps {first} to {last} repeat forever, and only {fields} can differ."),
+    }
+}
+
+fn describe_trap(rule: RowLiveness<'_>, states: &BTreeSet<StateId>) -> String {
+    let entity = rule.system.entity(rule.entity);
+    let commands = &rule.fair_commands() | &rule.timers().collect();
+    let (leave, reach) = if commands.len() == 1 { ("leaves", "reaches") } else { ("leave", "reach") };
+    let commands = listed(commands.iter().map(|id| rule.system.command(*id).name.as_str()), "and");
+    let states = listed(states.iter().map(|state| entity.state(*state).name.as_str()), "or");
+    format!("{commands} never {leave} {states}, and never {reach} the goal. Z3 proved that.")
 }
 
 /// Joins names as in "`a`, `b` and `c`".

@@ -4,7 +4,7 @@
 //! the run to a refusal of `Acquire`, and picks a waiter as its *victim*. It then takes random steps, but none that ends
 //! the victim's wait. So another job releases and acquires the lock, and the walk closes a fair cycle.
 //!
-//! The stems lead to both values of each part of a guard. Dead ends that lie deeper are goals of the other searches.
+//! The stems lead to both values of each part of a guard. Dead ends are also goals of the other searches.
 
 use super::inputs::RandomInputs;
 use super::odds::Odds;
@@ -25,9 +25,6 @@ const MAX_STEPS: usize = 60;
 /// A walk ends once it has tried this many steps in a row in vain.
 const PATIENCE: usize = 40;
 
-/// One in this many walks can begin with any stem. The others take one after which something waits.
-const ANY_STEM_ODDS: u8 = 4;
-
 /// The shares of the forced commands and of the others that a walk may use, in sixteenths. Each walk draws one pair.
 const COMMAND_SHARES: [(u8, u8); 4] = [(16, 0), (16, 5), (16, 5), (5, 5)];
 
@@ -39,17 +36,20 @@ pub(crate) fn seek_hangs(runs: &mut RandomRuns<'_, '_>) {
     }
 
     runs.run_at_least_once();
-    let mut stems = runs.runs_to_guards();
-    stems.extend(runs.runs_to_cells().cloned());
-    stems.retain(|stem| stem.steps.len() <= MAX_SHORT_PATH_STEPS);
-
     runs.evidence.dead_ends = rules.iter().copied().map(DeadEnd::of).collect();
-    for rule in rules {
-        walk_from(runs, rule, &stems);
-    }
+    // It comes first, because it also finds the runs to limits at which the walks begin.
     if runs.evidence.seeks_dead_end() {
         runs.search_guided();
     }
+
+    let rules = open_rules(runs);
+    if !rules.is_empty() {
+        let mut stems = runs.runs_to_guards();
+        stems.extend(runs.runs_to_cells().cloned());
+        stems.retain(|stem| stem.steps.len() <= MAX_SHORT_PATH_STEPS);
+        rules.into_iter().for_each(|rule| walk_from(runs, rule, &stems));
+    }
+
     if runs.evidence.seeks_dead_end() {
         runs.search_by_swarm(SwarmEffort::Usual);
     }
@@ -75,11 +75,10 @@ fn walk_from<'a>(runs: &mut RandomRuns<'_, 'a>, rule: WaitingRule<'a>, stems: &[
     let mut walker = Walker { rule, duties: &duties, dead_end: DeadEnd::of(rule), inputs, tries: 0 };
 
     let stems: Vec<_> = stems.iter().map(|run| Stem::new(setting, rule, run)).collect();
-    let waiting: Vec<_> = stems.iter().filter(|stem| stem.end.waiters().next().is_some()).collect();
+    let kinds = walker.by_promise(&stems);
     while walker.tries < TOTAL_TRIES && runs.evidence.stop().is_none() && runs.evidence.is_open_liveness(rule.index) {
         let random = &mut walker.inputs.random;
-        let preferred = if random.one_in(ANY_STEM_ODDS) { None } else { random.choice(&waiting).copied() };
-        let Some(stem) = preferred.or_else(|| random.choice(&stems)) else { return };
+        let Some(stem) = random.choice(&kinds).and_then(|kind| random.choice(kind)) else { return };
 
         // A hang that cannot be recorded, as one beyond the limit of depth, must not be free.
         walker.tries += 1 + stem.run.steps.len();
@@ -125,6 +124,18 @@ struct Walker<'d, 'a> {
 }
 
 impl<'a> Walker<'_, 'a> {
+    /// Lists all stems, those with a waiter, and those with an idle one, unless there are none. The last are few, and
+    /// the nearest to a hang, so each list gets as many walks.
+    fn by_promise<'s>(&self, stems: &'s [Stem<'a>]) -> Vec<Vec<&'s Stem<'a>>> {
+        let mut kinds = vec![
+            stems.iter().collect::<Vec<_>>(),
+            stems.iter().filter(|stem| stem.end.waiters().next().is_some()).collect(),
+            stems.iter().filter(|stem| self.dead_end.idle_waiters(&stem.end).next().is_some()).collect(),
+        ];
+        kinds.retain(|kind| !kind.is_empty());
+        kinds
+    }
+
     fn walk(&mut self, stem: &Stem<'a>) -> Option<WalkEnd> {
         self.choose_commands();
         let mut run = stem.run.clone();
@@ -167,8 +178,12 @@ impl<'a> Walker<'_, 'a> {
         self.inputs.change_style_to_only(commands.into_iter());
     }
 
+    /// Chooses a waiter, and half of the time an idle one if there is any.
     fn choose_victim(&mut self, watch: &Watch<'_>) -> Option<Waiter> {
-        let waiters: Vec<_> = watch.waiters().map(|(waiter, _)| waiter).collect();
+        let mut waiters: Vec<_> = self.dead_end.idle_waiters(watch).collect();
+        if waiters.is_empty() || self.inputs.random.bool() {
+            waiters = watch.waiters().map(|(waiter, _)| waiter).collect();
+        }
         self.inputs.random.choice(waiters).cloned()
     }
 

@@ -4,7 +4,7 @@ use super::cone::Cone;
 use super::enabling::{Enabling, some_row};
 use super::messages::{bring_to_rest, is_at_rest};
 use super::weakening::{Atom, and, or, weakened};
-use super::{WaitingRule, Watch};
+use super::{Waiter, WaitingRule, Watch};
 use crate::simulation::{RunStep, Simulation, is_isolated};
 use selvedge_spec::interpret::{Scope, Value, World};
 use selvedge_spec::ir::build::{compare, not};
@@ -23,7 +23,7 @@ pub(crate) enum PremiseTime {
 pub(crate) struct DeadEnd<'a> {
     pub(crate) rule: WaitingRule<'a>,
     enablings: Vec<Enabling>,
-    /// The condition that nothing is enabled on the waiting row.
+    /// The condition that a waiter lacks the goal, and that nothing is enabled on its row.
     of_waiter: Expr,
     /// The condition that nothing is enabled elsewhere.
     of_world: Expr,
@@ -33,7 +33,7 @@ impl<'a> DeadEnd<'a> {
     pub(crate) fn of(rule: WaitingRule<'a>) -> Self {
         let enablings = enablings(rule, &Cone::of(rule));
         let on_waiter = enablings.iter().filter(|it| Some(it.entity) == rule.body.entity).map(|it| it.on_row.clone());
-        let of_waiter = negation(&or(on_waiter));
+        let of_waiter = and([not(rule.body.goal.clone()), negation(&or(on_waiter))]);
         let of_world = if depends_on_other_rows(rule) { none_holds(&enablings) } else { Expr::ALWAYS };
         Self { rule, enablings, of_waiter, of_world }
     }
@@ -44,10 +44,14 @@ impl<'a> DeadEnd<'a> {
         of_command.flat_map(|enabling| enabling.rows_in(self.rule.system, world)).map(|row| &row.key).collect()
     }
 
+    /// Lists the waiters that lack the goal, and that only a step on another row or a message could move.
+    pub(crate) fn idle_waiters<'w>(&'w self, watch: &'w Watch<'_>) -> impl Iterator<Item = &'w Waiter> {
+        watch.waiters().map(|(waiter, _)| waiter).filter(|waiter| watch.gives(waiter, &self.of_waiter, true))
+    }
+
     /// Returns true if a run has come to a dead end.
     pub(crate) fn is_reached(&self, watch: &Watch<'_>) -> bool {
-        let mut scopes = watch.waiters().filter_map(|(waiter, _)| watch.scope_of(waiter));
-        scopes.any(|scope| matches!(scope.holds(&self.of_waiter), Ok(true)))
+        self.idle_waiters(watch).next().is_some()
             && self.holds_in(&watch.simulation, &self.of_world)
             && is_at_rest(self.rule.system, &watch.simulation)
     }
@@ -88,7 +92,7 @@ impl<'a> DeadEnd<'a> {
             (PremiseTime::Earlier, None) => Expr::ALWAYS,
         };
 
-        let is_stuck = and([has_met_premise, not(body.goal.clone()), self.of_waiter.clone()]);
+        let is_stuck = and([has_met_premise, self.of_waiter.clone()]);
         let has_stuck_waiter = match body.entity {
             Some(entity) => some_row(entity, is_stuck),
             None => is_stuck,

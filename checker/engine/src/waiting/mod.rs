@@ -6,13 +6,13 @@
 //!
 //! | term | meaning | in the example |
 //! |---|---|---|
-//! | to *wait* | to have met the premise of the rule, and not its goal since | the ninth job |
+//! | to *wait* | to have met the premise of the rule, and not its goal since; with `forever`, no goal ends the wait | the ninth job |
 //! | *waiter* | a row that waits, or the whole world for a rule without `all x in E` | |
 //! | *forced* outcome | one that a fair run cannot put off for ever, because its command is fair or a timer | those of `Unblock` and `Finish` |
 //! | *cone* | the columns that the goal reads, and those that decide whether a forced outcome changes one of them | the state and the group of a job, the free slots |
 //! | *enabling* condition | a condition on worlds that holds wherever some input lets a forced outcome change the cone | for `Unblock`: `j in Blocked && Semaphore[j.group].free > 0` |
 //! | *at rest* | each message that can be delivered, and is not accepted yet, is rejected | there are no messages |
-//! | *dead end* | a world at rest with a waiter, in which no enabling condition holds | the last world |
+//! | *dead end* | a world at rest in which a waiter lacks the goal, and no enabling condition holds | the last world |
 //!
 //! An enabling condition may hold where nothing is enabled, which only loses hangs. It is never false where something
 //! is, whatever the input, the key and the time. So after a dead end, no forced step changes the cone, and a run of

@@ -143,10 +143,13 @@ impl<'d, 'a> Trail<'d, 'a> {
         true
     }
 
-    /// Returns the number of steps of the shortest fair cycle with which the run ends, and in which one waiter stays.
+    /// Returns the number of steps of the shortest fair cycle with which the run ends. Some waiter stays throughout, and
+    /// lacks the goal at its end.
     pub(crate) fn fair_cycle(&self) -> Option<usize> {
         let end = &self.watch.simulation;
-        let longest_wait = self.watch.waiters().map(|(_, since)| self.watch.length - since).max()?;
+        let goal = &self.duties.rule.body.goal;
+        let without_goal = self.watch.waiters().filter(|(waiter, _)| self.watch.gives(waiter, goal, false));
+        let longest_wait = without_goal.map(|(_, since)| self.watch.length - since).max()?;
         if !owed_deliveries(end).is_empty() {
             return None;
         }

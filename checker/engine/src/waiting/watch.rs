@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// The key of a row; `None` stands for the whole world.
 pub(crate) type Waiter = Option<Value>;
 
-/// An `eventually` rule that every run with an endless wait breaks.
+/// An `eventually` rule that a run breaks if a row waits for ever, and lacks the goal again and again.
 #[derive(Clone, Copy)]
 pub(crate) struct WaitingRule<'a> {
     pub(crate) system: &'a System,
@@ -50,10 +50,8 @@ impl<'a> WaitingRule<'a> {
 /// The relation of a row, or of the world, to a rule whose premise it has met.
 #[derive(Clone, Copy, PartialEq)]
 enum Status {
-    /// The goal has been false ever since the run had this many steps.
+    /// It has waited ever since the run had this many steps.
     Waiting { since: usize },
-    /// The goal holds now, but the rule asks for it `forever`.
-    Owing,
     /// It has met a goal that it owes only once.
     Discharged,
 }
@@ -100,7 +98,7 @@ impl<'a> Watch<'a> {
     pub(crate) fn waiters(&self) -> impl Iterator<Item = (&Waiter, usize)> {
         self.statuses.iter().filter_map(|(waiter, status)| match status {
             Status::Waiting { since } => Some((waiter, *since)),
-            Status::Owing | Status::Discharged => None,
+            Status::Discharged => None,
         })
     }
 
@@ -108,8 +106,13 @@ impl<'a> Watch<'a> {
         matches!(self.statuses.get(waiter), Some(Status::Waiting { .. }))
     }
 
+    /// Returns true if a condition of the rule has a value for a waiter.
+    pub(super) fn gives(&self, waiter: &Waiter, condition: &Expr, value: bool) -> bool {
+        self.scope_of(waiter).is_some_and(|scope| scope.holds(condition).ok() == Some(value))
+    }
+
     /// Returns the scope in which the conditions of the rule read a waiter; `None` if its row does not exist.
-    pub(super) fn scope_of(&self, waiter: &Waiter) -> Option<Scope<'_>> {
+    fn scope_of(&self, waiter: &Waiter) -> Option<Scope<'_>> {
         let world = &self.simulation.world;
         let scope = Scope::world(self.rule.system, world);
         let Some((entity, key)) = self.rule.body.entity.zip(waiter.as_ref()) else { return Some(scope) };
@@ -138,16 +141,13 @@ impl<'a> Watch<'a> {
     /// Returns the status in the current world. A condition that cannot be evaluated neither starts nor prolongs a wait.
     fn next_status(&self, waiter: &Waiter) -> Option<Status> {
         let body = self.rule.body;
-        let scope = self.scope_of(waiter)?;
         let before = self.statuses.get(waiter).copied();
-        let meets_premise = || body.premise.as_ref().map_or(self.length == 0, |it| matches!(scope.holds(it), Ok(true)));
-        let is_owed = before.is_some() || meets_premise();
-
-        match (before, scope.holds(&body.goal).ok()) {
-            (Some(Status::Discharged), _) | (Some(Status::Waiting { .. }), Some(false)) => before,
-            (_, Some(false)) => is_owed.then_some(Status::Waiting { since: self.length }),
-            (_, Some(true)) if body.forever => is_owed.then_some(Status::Owing),
-            (_, Some(true) | None) => body.is_owed_once.then_some(Status::Discharged),
+        let ends_wait = !body.forever && !self.gives(waiter, &body.goal, false);
+        if ends_wait {
+            return body.is_owed_once.then_some(Status::Discharged);
         }
+
+        let meets_premise = body.premise.as_ref().map_or(self.length == 0, |premise| self.gives(waiter, premise, true));
+        before.or(meets_premise.then_some(Status::Waiting { since: self.length }))
     }
 }
