@@ -69,7 +69,7 @@ const FALSE: [(&str, &str); 5] = [
         "machine Fuse {
             t: u16?;
             states initial Run, final Done;
-            arm(t): Run when self.t is none;
+            arm(t): Run when self.t is none && (t < 100 || t > 50000);
             tick: Run when self.t is some && self.t > 0 => set { t = self.t - 1 };
             tick: Run -> Done when self.t is some;
             disarm: Run when self.t is some && self.t == 40000 => clear { t };

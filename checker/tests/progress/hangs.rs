@@ -107,6 +107,21 @@ fn a_dead_end_behind_a_limit_of_eight_rows_is_found() {
 }
 
 #[test]
+fn a_cycle_that_needs_one_input_in_each_round_is_found() {
+    let text = "machine Fuse {
+        t: u16?;
+        states initial Run, final Done;
+        arm(t): Run when self.t is none;
+        tick: Run when self.t is some && self.t > 0 => set { t = self.t - 1 };
+        tick: Run -> Done when self.t is some;
+        disarm: Run when self.t is some && self.t == 40000 => clear { t };
+        eventually ends under fair arm, fair tick: self in Done;
+    }";
+    let report = searched(text, &without_solver());
+    assert_eq!(rule(&report, "ends").path.as_ref().map(Vec::len), Some(3), "{}", shown(&report));
+}
+
+#[test]
 fn z3_finds_a_dead_end_that_needs_one_value() {
     need!(Z3);
     let text = with_gate(

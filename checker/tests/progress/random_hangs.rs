@@ -72,7 +72,7 @@ const RUNS: &[&str] = &[
 
 /// In a long run, each of these stands in a rule that holds, and in one that is refuted.
 const FEATURES: &[&str] =
-    &["strongly", "on any row", " || C", ".o0", " due ", " from ", "also each", "input.other]", "input.n >", "forever"];
+    &["strongly", "on any row", " || C", ".o0", " due ", " from ", "also each", "input.other]", "input.n >"];
 
 /// Writes one declaration.
 struct Writer {

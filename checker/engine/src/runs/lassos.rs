@@ -25,6 +25,9 @@ const MAX_STEPS: usize = 60;
 /// A walk ends once it has tried this many steps in a row in vain.
 const PATIENCE: usize = 40;
 
+/// One in this many tries repeats a step of the stem, whose inputs have met the constants of the guards.
+const REPEAT_ODDS: u8 = 6;
+
 /// The shares of the forced commands and of the others that a walk may use, in sixteenths. Each walk draws one pair.
 const COMMAND_SHARES: [(u8, u8); 4] = [(16, 0), (16, 5), (16, 5), (5, 5)];
 
@@ -37,6 +40,7 @@ pub(crate) fn seek_hangs(runs: &mut RandomRuns<'_, '_>) {
 
     runs.run_at_least_once();
     runs.evidence.dead_ends = rules.iter().copied().map(DeadEnd::of).collect();
+    let shortest = runs.corpus.shortest.clone();
     // It comes first, because it also finds the runs to limits at which the walks begin.
     if runs.evidence.seeks_dead_end() {
         runs.search_guided();
@@ -53,6 +57,8 @@ pub(crate) fn seek_hangs(runs: &mut RandomRuns<'_, '_>) {
     if runs.evidence.seeks_dead_end() {
         runs.search_by_swarm(SwarmEffort::Usual);
     }
+    // Derived bounds take their values from these runs. The extreme ones of this search would make them too large.
+    runs.corpus.shortest = shortest;
 }
 
 /// Lists the open rules whose hangs can be judged.
@@ -151,15 +157,20 @@ impl<'a> Walker<'_, 'a> {
             }
 
             victim = victim.or_else(|| self.choose_victim(&trail.watch));
-            run.steps.push((0..PATIENCE).find_map(|_| self.try_step(&mut trail, victim.as_ref()))?);
+            run.steps.push((0..PATIENCE).find_map(|_| self.try_step(stem, &mut trail, victim.as_ref()))?);
         }
         None
     }
 
     /// Takes a random step, unless it ends the wait of the victim, at once or by its messages.
-    fn try_step(&mut self, trail: &mut Trail<'_, 'a>, victim: Option<&Waiter>) -> Option<RunStep> {
+    fn try_step(&mut self, stem: &Stem<'a>, trail: &mut Trail<'_, 'a>, victim: Option<&Waiter>) -> Option<RunStep> {
         self.tries += 1;
-        let step = self.draw_step(&trail.watch)?;
+        let step = if self.inputs.one_in(REPEAT_ODDS) {
+            self.inputs.random.choice(&stem.run.steps)?.clone()
+        } else {
+            self.draw_step(&trail.watch)?
+        };
+
         let keeps_waiting = |after: &Watch<'a>| {
             let Some(victim) = victim else { return true };
             let mut at_rest = after.clone();
