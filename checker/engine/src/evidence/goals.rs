@@ -6,6 +6,7 @@
 //! | `reach`, `hazard` | neither a proof nor a path | an example |
 //! | `always`, `never` | a proof by induction, and no path to its premise | that premise |
 //! | `P leads to Q` | no path of this attempt to its premise, while it is open | that premise |
+//! | `P leads to Q` | no proof after the ranks | a dead end |
 //! | about coverage | | each cell, outcome and move that is missing |
 //!
 //! Take `always paid: all o in Order: o in Shipped implies o.is_charged`. While the rule is open, its goal is a
@@ -17,6 +18,7 @@ use crate::report::Reached;
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind, RuleId};
 use crate::state_graph::Cell;
+use crate::waiting::{DeadEnd, PremiseTime};
 use selvedge_spec::ir::{CommandId, Effect, EntityId, MoveId, OutcomeId, Rule};
 use selvedge_spec::proof_scope::searched_condition;
 
@@ -32,11 +34,17 @@ pub(crate) enum PathGoal {
     Premise(usize),
     /// The declared rule with this index is broken, or has the example that it asks for.
     Decision(usize),
+    /// The liveness rule with this index is in a dead end.
+    DeadEnd(usize, PremiseTime),
 }
 
 impl PathGoal {
     pub(crate) fn is_about_rule(self) -> bool {
-        matches!(self, Self::Premise(_) | Self::Decision(_))
+        matches!(self, Self::Premise(_)) || self.decides_rule()
+    }
+
+    pub(crate) fn decides_rule(self) -> bool {
+        matches!(self, Self::Decision(_) | Self::DeadEnd(..))
     }
 }
 
@@ -150,7 +158,19 @@ impl<'e, 'a> Goals<'e, 'a> {
         if self.seeks_examples() {
             goals.extend(self.liveness_without_premise().iter().map(|rule| PathGoal::Premise(rule.index)));
         }
+        for dead_end in self.dead_ends() {
+            goals.extend(dead_end.premise_times().into_iter().map(|time| PathGoal::DeadEnd(dead_end.rule.index, time)));
+        }
         goals
+    }
+
+    /// Lists the dead ends of the open rules.
+    pub(super) fn dead_ends(self) -> impl Iterator<Item = &'e DeadEnd<'a>> {
+        self.evidence.dead_ends.iter().filter(move |dead_end| self.evidence.open().is_liveness(dead_end.rule.index))
+    }
+
+    pub(crate) fn has_dead_end(self) -> bool {
+        self.evidence.stop().is_none() && self.of_rules().iter().any(|goal| matches!(goal, PathGoal::DeadEnd(..)))
     }
 
     /// Returns the goal of the declared rule at `index`, by the first three rows of the table at the top of this file.

@@ -56,6 +56,7 @@ use crate::options::Options;
 use crate::report::{Reached, Report, SubjectKind, report};
 use crate::rules::RuleId;
 use crate::simulation::Run;
+use crate::waiting::DeadEnd;
 use execution::Executor;
 use kept::KeptProofs;
 use new_entries::FirstRuns;
@@ -78,6 +79,8 @@ pub(crate) struct Evidence<'a> {
     pub(crate) seen_worlds: Vec<(Arc<World>, i64)>,
     /// The first run to the premise of each liveness rule, by the index of the rule.
     pub(crate) runs_to_premises: BTreeMap<usize, Run>,
+    /// The dead ends that runs are to reach. There are none until the ranks have failed.
+    pub(crate) dead_ends: Vec<DeadEnd<'a>>,
     /// The number of random runs.
     pub(crate) run_count: usize,
     pub(crate) kept: KeptProofs,
@@ -151,6 +154,7 @@ impl<'a> Evidence<'a> {
             follows_violation,
             seen_worlds: Vec::new(),
             runs_to_premises: BTreeMap::new(),
+            dead_ends: Vec::new(),
             run_count: 0,
             kept,
             first_runs: FirstRuns::default(),

@@ -3,6 +3,7 @@
 
 use super::Evidence;
 use super::executed_path::{ExecutedPath, PlannedPath, Settled, SettledWorld};
+use super::hang::record_dead_ends;
 use super::shortening::shortened_run;
 use crate::ledger::{FoundPath, Origin};
 use crate::rules::{Builtin, RuleId, RuleResult, TimerRule};
@@ -26,6 +27,7 @@ impl Evidence<'_> {
         self.first_runs.keep_if_new(system, &run, &executed);
         if executed.is_complete() {
             self.keep_runs_to_premises(&run);
+            record_dead_ends(self, &run);
         }
 
         for rule in self.newly_decided_by(&executed) {

@@ -119,7 +119,7 @@ fn search_joint_bounds(runs: &mut RandomRuns<'_, '_>) -> Option<SearchedBound> {
 fn search_own_bounds<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a Rule) -> Option<SearchedBound> {
     let RuleBody::Run(body) = &rule.body else { return None };
     let mut largest_finished: Option<SearchedBound> = None;
-    for sketch in &bounds_of_rule(runs, body).growing {
+    for sketch in &bounds_of_rule(runs, body) {
         // The search needs no other rule, apart from the hidden one that stands for its `until`.
         let Some(mut bound) = sketch.bound(runs.setting) else { continue };
         let is_kept = |other: &Rule| other.name.text == rule.name.text || other.end_of_runs().is_some();

@@ -6,7 +6,7 @@ use super::rounds::{Method, Round, Work, Workspace};
 #[cfg(feature = "solver")]
 use super::solver_methods::{Induction, Inference, Paths, Ranks};
 use crate::rules::RuleId;
-use crate::runs::SwarmEffort;
+use crate::runs::{SwarmEffort, seek_hangs};
 
 /// All methods, in their order within a round.
 #[cfg(feature = "solver")]
@@ -87,7 +87,16 @@ impl Method for Hangs {
 
     fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
         match round {
-            Round::Plain | Round::Long if attempt.evidence.open().has_liveness() => Some(seek_hangs_of_one_row),
+            _ if !attempt.evidence.open().has_liveness() => None,
+            Round::Plain => Some(seek_hangs_of_one_row),
+            Round::Long => Some(|attempt| {
+                seek_hangs_of_one_row(attempt);
+                seek_hangs(&mut attempt.runs());
+                #[cfg(feature = "solver")]
+                if attempt.evidence.goals().has_dead_end() {
+                    super::solver_methods::seek_paths_for_rules(attempt);
+                }
+            }),
             _ => None,
         }
     }

@@ -71,7 +71,7 @@ impl Method for Paths {
     }
 }
 
-fn seek_paths_for_rules(attempt: &mut Workspace<'_, '_>) {
+pub(super) fn seek_paths_for_rules(attempt: &mut Workspace<'_, '_>) {
     seek_paths(attempt, PathTarget::Rules);
     attempt.solver.unreached_goals = attempt.evidence.goals().of_rules();
 }
