@@ -47,7 +47,7 @@ fn with_gate(items: &str) -> String {
 
 /// Checks the rule `ends` without the other methods that can decide it.
 pub(super) fn searched(text: &str, options: &Options) -> Report {
-    let others = ["arrangements", "ranks and hangs", "derived bound", "search within a bound"].map(String::from);
+    let others = ["arrangements", "ranks", "hangs:3", "derived bounds"].map(String::from);
     let rules = ["ends".to_owned()];
     let plan = without_methods(CheckPlan::new().only_rules(&rules), &others).expect("the methods exist");
     plan.check_interpreted(&declared(text), options).expect("it can be checked")
