@@ -1,10 +1,12 @@
-//! Liveness rules about one row: a rank proves them for every value, and a hang refutes them.
+//! Liveness rules about each row: a rank proves them for every value, and a hang refutes them.
 
+mod across_rows;
 mod beginnings;
 mod counters;
 mod deadlines;
 mod kept;
 mod random;
+mod random_rows;
 
 use crate::plan::{planned, without_solver};
 use crate::unbounded::support::{certificate, confirm, declared, is_proved, pairs, rule, shown};
@@ -14,6 +16,7 @@ use selvedge_engine::{CheckPlan, Options};
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
+use std::sync::LazyLock;
 
 /// The right design and the faulty one with a name in the corpus.
 macro_rules! corpus_pair {
@@ -32,6 +35,15 @@ const REQUEST: [&str; 2] = corpus_pair!("request");
 
 fn options() -> Options {
     Options { threads: Some(1), ..Options::default() }
+}
+
+/// Takes from a plan the methods that could decide a liveness rule in place of a rank or a hang, and the costly ones.
+fn ranks_and_hangs(plan: CheckPlan<'_>) -> CheckPlan<'_> {
+    static OTHERS: LazyLock<[String; 6]> = LazyLock::new(|| {
+        ["arrangements", "derived bound", "search within a bound", "paths from Z3", "guided search", "swarm"]
+            .map(String::from)
+    });
+    without_methods(plan, &*OTHERS).expect("the methods exist")
 }
 
 /// Returns the name of the only liveness rule.

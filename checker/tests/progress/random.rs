@@ -1,10 +1,9 @@
 //! Ranks and hangs against the complete search, on random declarations whose values are few enough to visit.
 
-use super::options;
+use super::{options, ranks_and_hangs};
 use crate::plan::planned;
 use crate::unbounded::support::{declared, is_proved, rule, shown};
 use fastrand::Rng;
-use selvedge_engine::__private::check::without_methods;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::{CheckPlan, Options};
 use selvedge_report::verdict::Verdict;
@@ -295,10 +294,8 @@ fn valid_declarations() -> impl Iterator<Item = [String; 2]> {
 #[test]
 fn no_rank_and_no_hang_contradicts_the_complete_search() {
     need!(Z3);
-    let others = ["arrangements", "derived bound", "search within a bound", "paths from Z3", "guided search", "swarm"]
-        .map(String::from);
     let rules = ["ends".to_owned()];
-    let plan = without_methods(CheckPlan::new().only_rules(&rules), &others).expect("the methods exist");
+    let plan = ranks_and_hangs(CheckPlan::new().only_rules(&rules));
 
     // Two rows with timers can have millions of zones.
     let mut in_bound = Options { bound: Some("whole".to_owned()), ..options() };

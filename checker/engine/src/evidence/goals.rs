@@ -229,10 +229,15 @@ impl<'a> Evidence<'a> {
         self.setting.declared_system.is_resettable_without_bound() && !evidence.is_skipped && !evidence.is_exhausted
     }
 
-    /// Lists the open liveness rules that are about one row.
-    pub(crate) fn open_row_liveness(&self) -> Vec<RowLiveness<'a>> {
+    /// Lists the open rules of the form `all x in E: P leads to Q`.
+    pub(crate) fn open_leads_to(&self) -> Vec<RowLiveness<'a>> {
         let open = (0..self.setting.declared_system.rules.len()).filter(|index| self.is_open_liveness(*index));
-        open.filter_map(|index| RowLiveness::of(self.setting.declared_system, index)).collect()
+        open.filter_map(|index| RowLiveness::of_leads_to(self.setting.declared_system, index)).collect()
+    }
+
+    /// Lists those of them whose conditions read only the row.
+    pub(crate) fn open_row_liveness(&self) -> Vec<RowLiveness<'a>> {
+        self.open_leads_to().into_iter().filter(|rule| !rule.reads_other_rows()).collect()
     }
 
     pub(crate) fn has_open_liveness(&self) -> bool {

@@ -35,7 +35,7 @@ pub(crate) enum HangEnd {
 impl<'a> Evidence<'a> {
     /// Lists the open rules whose premise no run has reached.
     pub(super) fn liveness_without_premise(&self) -> Vec<RowLiveness<'a>> {
-        let mut rules = self.open_row_liveness();
+        let mut rules = self.open_leads_to();
         rules.retain(|rule| !self.runs_to_premises.contains_key(&rule.index));
         rules
     }

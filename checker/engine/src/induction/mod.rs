@@ -11,7 +11,7 @@
 //! | `claims`, `assumptions`, `proof`, `refutation` | the statements of an induction, and their proof |
 //! | `inference` | finds the invariants that a rule needs |
 //! | `explanations`, `counterexample` | show the step at which an induction fails |
-//! | `ranks` | decides the liveness rules about one row |
+//! | `ranks` | decides the rules `P leads to Q` about each row |
 //! | `paths`, `path_sizes`, `pattern`, `path_goals` | ask for paths |
 //! | `solver`, `session`, `model` | talk to the solver; `selvedge_smt::encoding` writes the formulas |
 //! | `alone`, `condition` | the induction and single questions, for `selvedge migrate` and `selvedge diff` |

@@ -100,7 +100,7 @@ fn always() -> Expr {
 fn premise_as_rule(system: &System, index: usize) -> Rule {
     let rule = &system.rules[index];
     let mut example = Rule { kind: RuleKind::Reach, ..rule.clone() };
-    if let Some(liveness) = RowLiveness::of(system, index) {
+    if let Some(liveness) = RowLiveness::of_leads_to(system, index) {
         return Rule { body: RuleBody::World(liveness.premise_of_some_row()), ..example };
     }
 

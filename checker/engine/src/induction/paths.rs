@@ -20,6 +20,7 @@ use super::session::SmtSession;
 use super::solver::{SolverAnswer, SolverError};
 use crate::entity_reads::quantifier_depth;
 use crate::evidence::{Evidence, PathGoal};
+use crate::runs::RandomRuns;
 use crate::simulation::Run;
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::or;
@@ -129,28 +130,29 @@ impl<'a> Prover<'_, 'a> {
         }
         Ok(())
     }
+}
 
-    /// Looks for a short path with one row of each entity to a world that satisfies a condition.
-    pub(super) fn path_of_one_row(&mut self, condition: &Expr) -> Result<Option<Run>, SolverError> {
-        let with_logs = self.setting.system_with_logs;
-        let mut path = SymbolicPath::new(self.setting, &vec![1; with_logs.entities.len()], &[condition]);
-        path.add_passes(&pattern_of(with_logs, &self.runs().shortest_runs_to_outcomes()), PASSES_TO_ROW, Loops::None);
-        let must_hold = true;
-        let formula = path.script.condition(condition, must_hold, &TermScope::world(Moment::Before));
-        path.script.assert(&formula);
-        if path.script.unsupported.is_some() {
-            return Ok(None);
-        }
-
-        let mut session = SmtSession::start(self.setting.options, self.setting.started, QUESTION_WORK)?;
-        session.add(&mut path.script)?;
-        if session.check_unrolled(QUESTION_WORK)? != SolverAnswer::Sat {
-            return Ok(None);
-        }
-        let run = path.run_in_model(&mut session);
-        session.solver.check()?;
-        Ok(run)
+/// Looks for a short path with one row of each entity to a world that satisfies a condition.
+pub(super) fn path_of_one_row(runs: &mut RandomRuns<'_, '_>, condition: &Expr) -> Result<Option<Run>, SolverError> {
+    let setting = runs.setting;
+    let with_logs = setting.system_with_logs;
+    let mut path = SymbolicPath::new(setting, &vec![1; with_logs.entities.len()], &[condition]);
+    path.add_passes(&pattern_of(with_logs, &runs.shortest_runs_to_outcomes()), PASSES_TO_ROW, Loops::None);
+    let must_hold = true;
+    let formula = path.script.condition(condition, must_hold, &TermScope::world(Moment::Before));
+    path.script.assert(&formula);
+    if path.script.unsupported.is_some() {
+        return Ok(None);
     }
+
+    let mut session = SmtSession::start(setting.options, setting.started, QUESTION_WORK)?;
+    session.add(&mut path.script)?;
+    if session.check_unrolled(QUESTION_WORK)? != SolverAnswer::Sat {
+        return Ok(None);
+    }
+    let run = path.run_in_model(&mut session);
+    session.solver.check()?;
+    Ok(run)
 }
 
 /// Lists the outcomes that change something, in the order of the shortest runs to them.

@@ -70,7 +70,7 @@ impl<'a> Prover<'_, 'a> {
     pub(super) fn finished_induction<'s>(
         &mut self,
         stage: &'s mut InductionStage<'a>,
-    ) -> Result<&'s InductionState<'a>, SolverError> {
+    ) -> Result<&'s mut InductionState<'a>, SolverError> {
         *stage = InductionStage::Done(match take(stage) {
             InductionStage::NotBegun => self.induce()?,
             InductionStage::Postponed(begun) => self.end_induction(begun)?,

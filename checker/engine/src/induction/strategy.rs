@@ -5,11 +5,10 @@
 //! *Ranks* prove liveness rules from the proved claims. The tasks share the induction through an [`InductionStage`].
 
 use super::Prover;
-use super::ranks::RankEffort;
+use super::ranks::{RankEffort, Ranks};
 use super::solver::SolverError;
 use super::stages::{InductionStage, InductionState};
 use crate::evidence::Evidence;
-use crate::rules::RuleId;
 use selvedge_smt::guesses::candidates::Breadth;
 use std::mem::take;
 
@@ -17,6 +16,9 @@ use std::mem::take;
 pub(super) const PLAIN: [Breadth; 2] = [Breadth::Plain, Breadth::Pairs];
 /// Those of the wide inference: more conditions, totals over entities, and several premises over up to three rows.
 const WIDE: [Breadth; 2] = [Breadth::Wide, Breadth::Long];
+
+/// The maximum number of times that one task proves the lemmas for which the ranks ask.
+const MAX_LEMMA_ROUNDS: usize = 2;
 
 /// Something that the plan can ask of the solver.
 #[derive(Clone, Copy, PartialEq)]
@@ -157,19 +159,22 @@ impl<'a> Prover<'_, 'a> {
         self.infer_invariants(&WIDE, state, is_goal)
     }
 
-    /// Tries to decide the liveness rules about one row, unless it has done so with the same proved claims.
+    /// Tries to decide the liveness rules, unless it has done so with the same proved claims. It tries again after
+    /// proving the lemmas for which the ranks ask.
     fn seek_ranks(&mut self, stage: &mut InductionStage<'a>) -> Result<(), SolverError> {
-        let mut rules = self.evidence.open_row_liveness();
-        rules.retain(|rule| rule.has_fairness() && self.evidence.rules[RuleId::declared(rule.index).0].rank.is_none());
-        if rules.is_empty() {
-            return Ok(());
-        }
+        for round in 0..=MAX_LEMMA_ROUNDS {
+            if Ranks::open_rules(self.evidence).is_empty() {
+                break;
+            }
+            let state = self.finished_induction(stage)?;
+            let Some(effort) = self.next_rank_effort(state.proved.len()) else { break };
 
-        let proved = &self.finished_induction(stage)?.proved;
-        let Some(effort) = self.next_rank_effort(proved.len()) else { return Ok(()) };
-        for rule in rules {
-            if !self.evidence.fails_fast() {
-                self.decide_liveness(rule, proved, effort)?;
+            let lemmas = Ranks::new(self.runs(), &state.proved).decide(effort)?;
+            if lemmas.is_empty() || round == MAX_LEMMA_ROUNDS {
+                break;
+            }
+            for lemma in lemmas {
+                self.prove_lemma(lemma, state)?;
             }
         }
         Ok(())

@@ -72,7 +72,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             // The swarm is for declarations in which each command and each rule concerns only one row.
             ProofMethod::Swarm => lacks_path && evidence.setting.needs_one_row(),
             ProofMethod::RandomRuns => lacks_path || evidence.reason_for_runs.is_some(),
-            ProofMethod::Progress => !evidence.open_row_liveness().is_empty(),
+            ProofMethod::Progress => !evidence.open_leads_to().is_empty(),
             ProofMethod::SmallBounds => lacks_path || evidence.has_open_liveness() || evidence.has_open_reset(),
             ProofMethod::OneRow => {
                 let is_open = evidence.has_open_rule() || evidence.has_open_liveness() || evidence.has_open_reset();

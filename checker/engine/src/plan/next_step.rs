@@ -143,7 +143,7 @@ fn is_for_induction(rule: &RuleInfo) -> bool {
 fn may_have_rank(report: &Report, rule: &RuleInfo) -> bool {
     let system = &*report.declaration.system;
     let index = system.rules.iter().position(|declared| declared.name.text == rule.name);
-    index.is_some_and(|index| RowLiveness::of(system, index).is_some_and(|it| it.has_fairness()))
+    index.is_some_and(|index| RowLiveness::of_leads_to(system, index).is_some_and(|it| it.has_fairness()))
 }
 
 /// Names a rule that is open in the report, and for which an attempt has this gap.

@@ -1,4 +1,4 @@
-//! A liveness rule whose conditions read only one row: `all x in E: P leads to Q`.
+//! A liveness rule about each row: `all x in E: P leads to Q`.
 //!
 //! The row *waits* from a world in which it satisfies `P`, until it satisfies `Q` or is deleted. A fair run in which it
 //! waits forever is a *hang*.
@@ -22,13 +22,18 @@ pub(crate) struct RowLiveness<'a> {
 }
 
 impl<'a> RowLiveness<'a> {
-    /// Returns the declared rule with an index, if it has this form.
+    /// Returns the declared rule with an index, if it has this form, and its conditions read only the row.
     pub(crate) fn of(system: &'a System, index: usize) -> Option<Self> {
+        Self::of_leads_to(system, index).filter(|rule| !rule.reads_other_rows())
+    }
+
+    /// Returns the declared rule with an index, if it has this form.
+    pub(crate) fn of_leads_to(system: &'a System, index: usize) -> Option<Self> {
         let RuleBody::Run(body) = &system.rules[index].body else { return None };
-        let reads_more = body.conditions().any(|condition| condition.relates_rows() || condition.reads_clock());
+        let reads_clock = body.conditions().any(Expr::reads_clock);
         let has_several_leads_to = !body.nested.is_empty();
         let needs_goal_forever = body.forever;
-        if reads_more || needs_goal_forever || has_several_leads_to {
+        if reads_clock || needs_goal_forever || has_several_leads_to {
             return None;
         }
         Some(Self {
@@ -40,6 +45,30 @@ impl<'a> RowLiveness<'a> {
             goal: &body.goal,
             fair: &body.fair,
         })
+    }
+
+    #[cfg(feature = "solver")]
+    pub(crate) fn name(&self) -> &'a str {
+        self.system.rules[self.index].name.as_str()
+    }
+
+    /// Returns true if the premise or the goal reads another row.
+    pub(crate) fn reads_other_rows(&self) -> bool {
+        self.premise.relates_rows() || self.goal.relates_rows()
+    }
+
+    /// Returns true if the wait may depend on other rows: by the rule, a command, or an assumption about any row.
+    pub(crate) fn involves_other_rows(&self) -> bool {
+        self.reads_other_rows() || self.system.relates_rows() || self.fair.iter().any(|fair| fair.any_row)
+    }
+
+    /// Returns true if each run that is fair for this rule is fair for another one too.
+    #[cfg(feature = "solver")]
+    pub(crate) fn assumes_fairness_of(&self, other: &Self) -> bool {
+        let implies = |own: &Fairness, wanted: &Fairness| {
+            own.of == wanted.of && own.any_row == wanted.any_row && (own.strong || !wanted.strong)
+        };
+        other.fair.iter().all(|wanted| self.fair.iter().any(|own| implies(own, wanted)))
     }
 
     /// Returns true if a row waits, given whether it did so before its last step. A condition that cannot be
@@ -61,11 +90,11 @@ impl<'a> RowLiveness<'a> {
         Expr::Quantified { all: false, entity: self.entity, body }
     }
 
-    /// Lists the rows of the entity with which any bound can start.
+    /// Lists the rows of an entity with which any bound can start.
     #[cfg(feature = "solver")]
-    pub(crate) fn first_rows(&self) -> Vec<Row> {
+    pub(crate) fn first_rows(&self, entity: EntityId) -> Vec<Row> {
         let declared = self.system.bounds.iter().flat_map(|bound| &bound.start).flat_map(|start| &start.rows);
-        declared.filter(|first| first.entity == self.entity).flat_map(selvedge_spec::interpret::first_rows).collect()
+        declared.filter(|first| first.entity == entity).flat_map(selvedge_spec::interpret::first_rows).collect()
     }
 
     /// Lists the timers of the row.
@@ -79,10 +108,11 @@ impl<'a> RowLiveness<'a> {
         commands.filter(|id| self.system.command(*id).entity == self.entity).collect()
     }
 
-    /// Returns true if the row has a fair command or a timer. A proof that the row cannot wait forever needs one, as
-    /// the step that is sure to bring it nearer to the goal.
+    /// Returns true if the row has a fair command or a timer, or involves rows that have one. A proof that the row cannot
+    /// wait forever needs one, as the step that is sure to bring it nearer to the goal.
     pub(crate) fn has_fairness(&self) -> bool {
-        !self.fair_commands().is_empty() || self.timers().next().is_some()
+        let has_own = !self.fair_commands().is_empty() || self.timers().next().is_some();
+        has_own || (self.involves_other_rows() && (!self.fair.is_empty() || self.system.has_timers()))
     }
 
     /// Lists the fields that the rule, a guard or a timer reads, and those from which they are computed.

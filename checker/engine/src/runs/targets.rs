@@ -29,7 +29,7 @@ impl<'a> RuleTarget<'a> {
         let (PathGoal::Decision(index) | PathGoal::Premise(index)) = goal else { return None };
 
         // The only goal of a rule `all x in E: P leads to Q` is its premise: some row has `P`, and not yet `Q`.
-        if let Some(rule) = RowLiveness::of(system, index) {
+        if let Some(rule) = RowLiveness::of_leads_to(system, index) {
             return Some(Self { goal, condition: rule.premise_of_some_row(), sought: true, steps: None, hits: 0 });
         }
 

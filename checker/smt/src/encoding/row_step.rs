@@ -1,13 +1,13 @@
-//! Encodes all that one step can do to one row, for the proofs of liveness.
+//! Encodes all that one step can do to one row, or to the whole world, for the proofs of liveness.
 //!
-//! The script has one world, and a choice among the outcomes that concern the row. It can also choose none, so a question
-//! about the world alone needs no second script.
+//! The script has one world, and a choice among the outcomes that concern the row, or among all that change something.
+//! It can also choose none, so a question about the world alone needs no second script.
 //!
 //! A function that "states" something returns a formula as SMT-LIB text.
 
 use super::formula::{Moment, TermScope};
 use super::script::{RowFunction, SmtScript, for_key};
-use super::{and, between, or};
+use super::{TRUE, and, between, or};
 use selvedge_spec::ir::{Command, CommandId, Effect, EntityId, Expr, OutcomeId, PathRoots, System, sends_message};
 
 /// A time so late that no stored instant or duration can change the result of a comparison with it.
@@ -23,9 +23,19 @@ pub struct RowStep {
     /// A proof ignores the steps for which it is false, so it must be true for every such step. If it is true for other
     /// steps too, that can only lose a proof.
     pub has_effect: String,
+    /// A formula that is true if the command of the step addresses the row. It may be true for other steps too.
+    pub is_addressed: String,
+}
+
+/// Any step of the system.
+pub struct WorldStep {
+    choice: OutcomeChoice,
+    /// For each entity, the key that its commands address. One term for all of them keeps counts and sums short.
+    addressed: Vec<String>,
 }
 
 /// The solver's choice of one outcome, or of no step.
+#[derive(Clone)]
 struct OutcomeChoice {
     /// The unknown: an index into `outcomes`, or -1 for no step.
     index: String,
@@ -95,15 +105,50 @@ impl SmtScript<'_> {
         let key = self.new_key(entity);
         // Quantifiers and sums then treat this row on its own.
         self.name_key(entity, &key);
-        let mut choice = OutcomeChoice { index: self.constant(), outcomes: Vec::new(), clocks: Vec::new() };
         self.assert_lengths_are_not_negative(entity, &key);
 
-        self.offer_outcomes(entity, &key, &mut choice);
-        self.assert(&choice.is_in_range());
-        self.define_world_after();
+        let choice = self.choose_outcome(&[entity], |script, id, outcome, scope| {
+            // Without an `also`, a step on another row is no step for this one.
+            let command = script.places.system.command(id);
+            if command.entity == entity && command.outcome(outcome).also.is_empty() {
+                script.assert_if_taken(&format!("(= {} {key})", scope.key));
+            }
+            scope.clone()
+        });
 
         let has_effect = self.has_effect(entity, &key, &choice);
-        RowStep { entity, key, choice, has_effect: self.named_formula(&has_effect) }
+        RowStep { entity, key, choice, has_effect, is_addressed: TRUE.to_owned() }
+    }
+
+    /// Defines the world after any step.
+    pub fn step_on_world(&mut self) -> WorldStep {
+        let entities: Vec<_> = (0..self.places.entities.len()).map(EntityId).collect();
+        let addressed: Vec<_> = entities.iter().map(|entity| self.new_key(*entity)).collect();
+
+        let choice = self.choose_outcome(&entities, |script, id, _, scope| {
+            let key = addressed[script.places.system.command(id).entity.0].clone();
+            script.assert_if_taken(&format!("(= {} {key})", scope.key));
+            TermScope { key, ..scope.clone() }
+        });
+        WorldStep { choice, addressed }
+    }
+
+    /// Declares any row of an entity in a step.
+    pub fn any_row_in(&mut self, step: &WorldStep, entity: EntityId) -> RowStep {
+        let key = self.new_key(entity);
+        self.row_in(step, entity, key)
+    }
+
+    /// Returns the row that a step addresses. It is any row of the entity if the step addresses none of them.
+    pub fn addressed_row_in(&mut self, step: &WorldStep, entity: EntityId) -> RowStep {
+        self.row_in(step, entity, step.addressed[entity.0].clone())
+    }
+
+    fn row_in(&mut self, step: &WorldStep, entity: EntityId, key: String) -> RowStep {
+        self.assert_lengths_are_not_negative(entity, &key);
+        let has_effect = self.has_effect(entity, &key, &step.choice);
+        let is_addressed = format!("(= {} {key})", step.addressed[entity.0]);
+        RowStep { entity, key, choice: step.choice.clone(), has_effect, is_addressed }
     }
 
     /// Asserts `0 <= length` for each list of a row. The axioms of lists imply that, but the solver instantiates them only
@@ -115,11 +160,18 @@ impl SmtScript<'_> {
         }
     }
 
-    /// Encodes the outcomes that concern an entity, and adds them to the choice.
-    fn offer_outcomes(&mut self, entity: EntityId, key: &str, choice: &mut OutcomeChoice) {
+    /// Lets the solver choose among the outcomes that concern some entities, and defines the world after its choice.
+    /// `address` gets each outcome with the scope of its command, and returns the scope in which to encode it.
+    fn choose_outcome(
+        &mut self,
+        entities: &[EntityId],
+        address: impl Fn(&mut Self, CommandId, OutcomeId, &TermScope) -> TermScope,
+    ) -> OutcomeChoice {
         let system = self.places.system;
+        let mut choice = OutcomeChoice { index: self.constant(), outcomes: Vec::new(), clocks: Vec::new() };
         for (index, command) in system.commands.iter().enumerate() {
-            let outcomes: Vec<_> = command.outcome_ids().filter(|id| concerns(system, command, *id, entity)).collect();
+            let is_wanted = |id: &OutcomeId| entities.iter().any(|entity| concerns(system, command, *id, *entity));
+            let outcomes: Vec<_> = command.outcome_ids().filter(is_wanted).collect();
             if outcomes.is_empty() {
                 continue;
             }
@@ -131,15 +183,16 @@ impl SmtScript<'_> {
             for outcome in outcomes {
                 let is_chosen = choice.offer(CommandId(index), outcome);
                 self.under_condition(&is_chosen, |script| {
-                    // Without an `also`, a step on another row is no step for this one.
-                    if command.entity == entity && command.outcome(outcome).also.is_empty() {
-                        script.assert_if_taken(&format!("(= {} {key})", scope.key));
-                    }
+                    let scope = address(script, CommandId(index), outcome, &scope);
                     script.add_changes(outcome, &scope);
                     script.assert_answers(outcome, &scope);
                 });
             }
         }
+
+        self.assert(&choice.is_in_range());
+        self.define_world_after();
+        choice
     }
 
     /// States [`RowStep::has_effect`]: a change of the step selects the row, and either `counts_without_change` is true
@@ -158,7 +211,7 @@ impl SmtScript<'_> {
         // Each `selects` is a formula over a variable for the key, which `for_key` binds to the key of this row.
         let selections: Vec<_> = self.changes_of(entity).map(|change| change.selects.clone()).collect();
         let is_selected = for_key(key, &or(&selections));
-        and(&[is_selected, or(&effects)])
+        self.named_formula(&and(&[is_selected, or(&effects)]))
     }
 
     /// States that one of the functions that describe the row shows a change; `None` if the others show all its changes.
@@ -190,7 +243,9 @@ impl SmtScript<'_> {
     /// Returns the term for a number. A condition without quantifiers counts as 0 or 1.
     pub fn number(&mut self, number: &Expr, scope: &TermScope) -> String {
         match number {
-            Expr::Is(..) | Expr::Compare(..) => format!("(ite {} 1 0)", self.condition(number, true, scope)),
+            Expr::Is(..) | Expr::Compare(..) | Expr::All(_) => {
+                format!("(ite {} 1 0)", self.condition(number, true, scope))
+            }
             _ => self.operand(number, scope),
         }
     }

@@ -13,6 +13,7 @@
 //! | `reads` | the values on which it depends whether a step keeps a claim |
 //! | `question`, `small_worlds` | ask the solver for it: about any number of rows, and about a few |
 //! | `single_rows`, `polyhedra` | derive the invariant for a rule about one row from the commands |
+//! | `lemmas` | proves an invariant for which a rank asks |
 //! | `assumed`, `listing`, `screening` | find the invariants that a migration has to test |
 //! | `reporting` | writes the proved invariants into the report |
 //!
@@ -33,6 +34,7 @@ mod candidates;
 mod choice;
 mod equations;
 mod generalisation;
+mod lemmas;
 mod listing;
 mod observations;
 mod polyhedra;

@@ -48,19 +48,28 @@ impl<'a> Prover<'_, 'a> {
         let failed: Vec<_> = state.failures.iter().map(|failure| failure.claim.clone()).collect();
         let proved_at_start = state.proved.clone();
         for claim in failed {
-            if !self.is_open_goal(&claim, is_goal) {
-                continue;
+            if self.is_open_goal(&claim, is_goal) {
+                self.infer_for_single_row(&claim, state, &proved_at_start)?;
             }
-            let Some(problem) = RowProblem::of(self.setting.system_with_logs, &claim) else { continue };
+        }
+        Ok(())
+    }
 
-            match self.conditions_for(&problem, &state.proved, &proved_at_start) {
-                Some(conditions) => {
-                    let guesses = conditions.into_iter().map(|condition| guess_for_each_row(problem.entity, condition));
-                    let claims = state.proved.iter().cloned().chain(guesses).chain([claim.clone()]).collect();
-                    self.confirm(state, claims, ProofTarget::Only(&claim))?;
-                }
-                None => self.prove_unsaturated_counters(&problem, state)?,
+    /// Tries to prove a claim, if it is about one row.
+    pub(super) fn infer_for_single_row(
+        &mut self,
+        claim: &InductiveClaim<'a>,
+        state: &mut InductionState<'a>,
+        proved_at_start: &[InductiveClaim<'a>],
+    ) -> Result<(), SolverError> {
+        let Some(problem) = RowProblem::of(self.setting.system_with_logs, claim) else { return Ok(()) };
+        match self.conditions_for(&problem, &state.proved, proved_at_start) {
+            Some(conditions) => {
+                let guesses = conditions.into_iter().map(|condition| guess_for_each_row(problem.entity, condition));
+                let claims = state.proved.iter().cloned().chain(guesses).chain([claim.clone()]).collect();
+                self.confirm(state, claims, ProofTarget::Only(claim))?;
             }
+            None => self.prove_unsaturated_counters(&problem, state)?,
         }
         Ok(())
     }

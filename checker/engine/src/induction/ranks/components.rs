@@ -1,10 +1,10 @@
 //! Finds the strongly connected components of a graph whose edges only the solver knows.
 //!
-//! A *node* is the set of rows with one state and the same values of a few flags. There is an *edge* from one node to
-//! another if some step leads from a row of the first to a row of the second.
+//! There is an *edge* from one node to another if some step leads from a row of the first to a row of the second.
 
 use super::questions::{Abort, RowQuestions};
 use super::regions::{Node, Regions};
+use super::suffix::Suffix;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::or;
 use std::collections::BTreeSet;
@@ -16,13 +16,12 @@ struct EdgeByPosition {
     to: usize,
 }
 
-/// Divides some nodes into components. `step` writes the formula for the steps that count, all of which lie within these
-/// nodes.
-pub(super) fn components<'a>(
-    questions: &mut RowQuestions<'a>,
+/// Divides some nodes into components, by the steps of a suffix that lie within them.
+pub(super) fn components(
+    questions: &mut RowQuestions<'_>,
     regions: &Regions<'_>,
     nodes: &[Node],
-    step: impl FnOnce(&mut RowQuestions<'a>) -> String,
+    suffix: &Suffix<'_>,
 ) -> Result<Vec<Vec<Node>>, Abort> {
     if nodes.len() < 2 {
         return Ok(nodes.iter().map(|node| vec![node.clone()]).collect());
@@ -32,7 +31,8 @@ pub(super) fn components<'a>(
     let terms_after = regions.node_terms(&mut questions.formulas, Moment::After);
     let pairs = terms_before.iter().zip(&terms_after);
     let differences: Vec<_> = pairs.map(|(before, after)| format!("(distinct {before} {after})")).collect();
-    let mut has_new_edge = vec![step(questions), or(&differences)];
+    let remainder = suffix.within(&mut questions.formulas, regions, nodes).remainder(&mut questions.formulas);
+    let mut has_new_edge = vec![remainder.step, or(&differences)];
     let terms = [terms_before.as_slice(), &terms_after].concat();
 
     // After `unknown`, an example need not satisfy the question. It can then show a foreign node or a known edge.

@@ -11,6 +11,7 @@
 //! | `until`, after `set { until = input.until }` | if a guard limits the input |
 //! | `since + self.wait` | if `since` is near, and the type or the guards limit `wait` |
 
+use super::formulas::ProofRow;
 use super::questions::{Abort, QuestionBudget, RowQuestions};
 use super::regions::{Growth, Regions};
 use crate::rules::row_liveness::RowLiveness;
@@ -22,17 +23,18 @@ use selvedge_spec::ir::{CLOCK_END, Expr};
 /// The last early instant, about the year 3000.
 const EARLY: i64 = CLOCK_END - 1_000 * 365 * 24 * 60 * 60 * 1_000;
 
-/// States that the near instants of the row are early. An instant can be near for some states and `flags` only.
+/// States that the near instants of a row are early. An instant can be near for some states and `flags` only.
 pub(super) fn early_rows<'a>(
     rule: RowLiveness<'a>,
+    row: ProofRow,
     questions: &mut RowQuestions<'a>,
     reachable: &str,
     flags: Vec<Expr>,
 ) -> Result<String, Abort> {
     // An instant with which nothing computes is no number for the solver.
     let [are_early, are_near] = [EARLY, CLOCK_END].map(|latest| {
-        let mut limits = instants_until(rule.system, rule.entity, latest);
-        limits.retain(|limit| questions.formulas.can_state(limit));
+        let mut limits = instants_until(rule.system, row.entity, latest);
+        limits.retain(|limit| questions.formulas.can_state(limit, row));
         limits
     });
     if are_early.is_empty() {
@@ -40,15 +42,14 @@ pub(super) fn early_rows<'a>(
     }
 
     questions.start_budget(QuestionBudget::FOR_PROOF);
-    let mut near = Regions::new(rule, flags, are_near);
-    rule.first_rows().iter().for_each(|row| near.add_row(row));
-    let clock_is_early = questions.formulas.step.reads_clock_within(rule.system.clock_start, EARLY);
+    let mut near = Regions::new(rule.system, row, flags, are_near);
+    rule.first_rows(row.entity).iter().for_each(|first| near.add_row(first));
+    let clock_is_early = questions.formulas.step_on(row).reads_clock_within(rule.system.clock_start, EARLY);
 
     loop {
         let early = near.with_guesses(are_early.clone());
         let is_early = early.contains_row(&mut questions.formulas);
-        let source =
-            or(&[and(&[reachable.to_owned(), is_early.clone()]), questions.formulas.is_absent(Moment::Before)]);
+        let source = or(&[and(&[reachable.to_owned(), is_early.clone()]), questions.formulas.is_absent(row.before())]);
         if near.grow(questions, &[source, clock_is_early.clone()])? == Growth::Closed {
             // Only a later clock leads to any other node, and there no instant counts as near.
             let nodes = near.nodes();

@@ -1,58 +1,125 @@
-//! The assumptions of fairness that a proof of a liveness rule about one row may use. Formulas are SMT-LIB text.
+//! The arguments by fairness and by a proved rule.
+//!
+//! A proved `P leads to G` is like a strongly fair command that `P` enables, and that counts as executed wherever `G`
+//! holds. So both arguments are one here.
 
-use super::formulas::RowFormulas;
+use super::formulas::{ProofRow, RowFormulas};
+use super::questions::{Abort, RowQuestions};
+use super::suffix::Remainder;
 use crate::rules::row_liveness::{RowLiveness, covers};
-use selvedge_smt::encoding::formula::Moment;
-use selvedge_smt::encoding::row_step::RowStep;
 use selvedge_smt::encoding::{and, or};
-use selvedge_smt::guesses::enabling::Enabling;
+use selvedge_smt::guesses::enabling::{Enabling, Sight};
 use selvedge_spec::ir::{CommandId, Due, Expr};
+use std::collections::BTreeSet;
 
-/// An assumption of fairness about the row. A timer is a weak one.
+/// The part of the declaration that gives an assumption.
+#[derive(Clone, Copy)]
+pub(super) enum Source {
+    /// A timer, or the first command of an assumption of fairness.
+    Command(CommandId),
+    /// The proved rule with this index.
+    Rule(usize),
+}
+
+/// An assumption of fairness about a row. A timer is a weak one.
 pub(super) struct Assumption {
-    /// The first of its commands.
-    pub(super) command: CommandId,
+    row: ProofRow,
+    pub(super) source: Source,
     /// True if a command has to be executed when it is enabled again and again, and not only when it stays enabled.
-    pub(super) is_strong: bool,
-    /// States that the step is one of its commands.
-    pub(super) executes: String,
+    is_strong: bool,
+    /// States that the step satisfies the assumption.
+    executes: String,
     /// A condition on the row that enables a command once time has passed its *deadlines*, which are stored values.
     /// Time is sure to pass them only if no step changes them.
     pub(super) enabling: Enabling,
 }
 
 impl Assumption {
-    /// Lists the assumptions of a rule. Leaving one out only admits more runs.
-    pub(super) fn all(rule: RowLiveness<'_>, step: &RowStep) -> Vec<Self> {
+    /// Lists the assumptions that a rule makes about a row. Leaving one out only admits more runs.
+    pub(super) fn of_fairness(rule: RowLiveness<'_>, row: ProofRow, formulas: &RowFormulas<'_>) -> Vec<Self> {
         let system = rule.system;
+        let step = formulas.step_on(row);
+        let on_row = |is_answered| and(&[is_answered, step.is_addressed.clone(), step.has_effect.clone()]);
+
         let mut all = Vec::new();
         for fair in rule.fair {
-            // Steps on other rows can satisfy an assumption about any row.
-            let (first, _) = fair.of[0];
-            if fair.any_row || system.command(first).entity != rule.entity {
-                continue;
-            }
-            let enabling = Enabling::of_assumption(system, fair);
-            let executes = step.is_answered_by(|command, outcome| covers(fair, command, outcome));
+            let mut commands = fair.commands().map(|(id, _)| id);
+            let Some(first) = commands.find(|id| system.command(*id).entity == row.entity) else { continue };
+            let is_answered = step.is_answered_by(|command, outcome| covers(fair, command, outcome));
+            let executes = match (fair.any_row, formulas.sight()) {
+                (false, _) => on_row(is_answered),
+                (true, Sight::AllRows) => is_answered,
+                // A step that is out of sight can satisfy it.
+                (true, Sight::OwnRow) => continue,
+            };
+
+            let enabling = Enabling::of_assumption(system, fair, row.entity, formulas.sight());
             // With a deadline, a strong assumption counts as weak, which only admits more runs.
             let is_strong = fair.strong && enabling.deadlines.is_empty();
-            all.push(Self { command: first, is_strong, executes, enabling });
+            all.push(Self { row, source: Source::Command(first), is_strong, executes, enabling });
         }
-        for timer in rule.timers() {
-            let executes = step.is_answered_by(|command, outcome| command == timer && outcome != Due::NOT_DUE);
-            let enabling = Enabling::of_timer(system.command(timer));
-            all.extend(enabling.map(|enabling| Self { command: timer, is_strong: false, executes, enabling }));
+
+        for (timer, command) in system.commands_on(row.entity) {
+            if let Some(enabling) = Enabling::of_timer(command) {
+                let executes = on_row(step.is_answered_by(|id, outcome| id == timer && outcome != Due::NOT_DUE));
+                all.push(Self { row, source: Source::Command(timer), is_strong: false, executes, enabling });
+            }
         }
         all
     }
 
-    /// States that the step disables the commands, or changes one of their deadlines.
-    pub(super) fn is_interrupted(&self, formulas: &mut RowFormulas<'_>) -> String {
-        let mut cases = vec![formulas.fails(&self.enabling.condition, Moment::After)];
-        for deadline in &self.enabling.deadlines {
-            let [before, after] = formulas.before_and_after(&Expr::Path(deadline.clone()));
-            cases.push(format!("(distinct {before} {after})"));
+    /// Returns what a proved rule says of a row. All rows must be in sight, so that each world has a step from it.
+    pub(super) fn of_proved_rule(proved: RowLiveness<'_>, row: ProofRow, formulas: &mut RowFormulas<'_>) -> Self {
+        let executes = formulas.holds(proved.goal, row.before());
+        let enabling = Enabling { condition: proved.premise.clone(), deadlines: BTreeSet::new(), too_late: None };
+        Self { row, source: Source::Rule(proved.index), is_strong: true, executes, enabling }
+    }
+
+    /// Returns true if the commands are disabled in a later suffix. `early` is the formula under which the deadlines of
+    /// the row are judged.
+    pub(super) fn ends_up_disabled(
+        &self,
+        questions: &mut RowQuestions<'_>,
+        remainder: &Remainder,
+        early: &str,
+    ) -> Result<bool, Abort> {
+        if questions.is_possible(&[remainder.step.clone(), self.executes.clone()])? {
+            return Ok(false);
         }
-        and(&[formulas.holds(&self.enabling.condition, Moment::Before), or(&cases)])
+
+        // The commands are never executed, so strong fairness has them disabled for good. Weak fairness has them
+        // disabled only again and again, which comes to the same if no step takes them from enabled to disabled.
+        if !self.is_strong {
+            let is_interrupted = self.is_interrupted(&mut questions.formulas);
+            if questions.is_possible(&[remainder.step.clone(), is_interrupted])? {
+                return Ok(false);
+            }
+        }
+        self.has_passing_deadlines(questions, remainder, early)
+    }
+
+    /// States that the step disables the commands, or changes one of their deadlines.
+    fn is_interrupted(&self, formulas: &mut RowFormulas<'_>) -> String {
+        let mut cases = vec![formulas.fails(&self.enabling.condition, self.row.after())];
+        for deadline in &self.enabling.deadlines {
+            cases.push(formulas.compared("distinct", &Expr::Path(deadline.clone()), self.row));
+        }
+        and(&[formulas.holds(&self.enabling.condition, self.row.before()), or(&cases)])
+    }
+
+    /// Returns true if no world of the remainder enables the commands only after the end of the clock.
+    fn has_passing_deadlines(
+        &self,
+        questions: &mut RowQuestions<'_>,
+        remainder: &Remainder,
+        early: &str,
+    ) -> Result<bool, Abort> {
+        let Some(too_late) = &self.enabling.too_late else { return Ok(true) };
+        let too_late = questions.formulas.holds(too_late, self.row.before());
+        let may_be_late = questions.is_possible(&[remainder.world.clone(), early.to_owned(), too_late])?;
+        if may_be_late && let Source::Command(command) = self.source {
+            questions.too_late.insert(command);
+        }
+        Ok(!may_be_late)
     }
 }

@@ -1,20 +1,55 @@
-//! Decides the liveness rules about one row, for every value and any number of rows.
+//! Decides the rules `all x in E: P leads to G`, for every value and any number of rows.
 //!
-//! Take `eventually ends under fair Block: self in Copying leads to self in Idle`. No command raises `-done` while the row
-//! is `Copying`, and `Block` is enabled and lowers it. So `-done` is a *rank*, and the wait ends.
+//! # The method on an example
+//!
+//! ```text
+//! eventually runs under strongly fair Unblock, fair Work, fair Finish: all j in Job: j in Blocked leads to j in Running;
+//! ```
+//!
+//! A blocked job needs a free slot of its pool. `Work` counts down `left` of a running job, and `Finish` then frees its
+//! slot. A job *waits* from the *premise* `P` until the *goal* `G`. A *hang* is a fair run in which it waits for ever.
+//!
+//! The proof assumes a hang, and collects *facts* that are true of a *suffix* of it: of each world and each step from
+//! some world on. The worlds and steps that agree with all facts are the *remainder*. If it has no world, there is no
+//! hang. Each *argument* asks the solver whether some step of the remainder does a certain thing, and if none does,
+//! gives a fact about a later suffix:
+//!
+//! | argument | if no step | then from some world on |
+//! |---|---|---|
+//! | fairness | executes a fair command, or, for weak fairness, disables it | it is disabled |
+//! | proved rule | starts from the goal of another `eventually` rule | the premise of that rule is false |
+//! | measure | raises a *measure*: a number of the row with a lower limit | it is constant |
+//! | count | puts a row into a *set* of other rows, which is finite in each world | the set keeps its members |
+//! | helper | takes a row out of a set, and no member can stay in it for ever | the set is empty |
+//!
+//! The measures and counts that a proof uses are its *rank*. In the example:
+//!
+//! 1. `Unblock` would end the wait. By fairness it is disabled, so the pool has no free slot.
+//! 2. A step that takes a job out of the running ones of the pool would free a slot. So any member of that set stays
+//!    in it. Call one the *helper*, and apply the first three arguments to that row too: the measure `left` is constant,
+//!    so `Work` is disabled, and so is `Finish`. But each running job enables one of them. So the set is empty.
+//! 3. A blocked job, no free slot and no running job remain. No argument applies to this *dead end*. The invariant
+//!    `free + count(running jobs) == 8` excludes it. If that is not proved yet, the caller gets a *lemma* to prove: that
+//!    no run reaches the dead end.
+//!
+//! To tell cases apart, rows are divided into *nodes* by their state and a few *flags*, which are small fields or
+//! comparisons. A suffix stays within one strongly connected *component* of nodes, so each gets a proof of its own.
+//!
+//! A proof has one of two *sights*. With its own row in sight, it ignores the steps that leave the waiting row as it
+//! is, and uses only fairness and measures. That is far cheaper, and is tried first. With all rows in sight, it
+//! considers every step, and assumes every proved invariant.
+//!
+//! *Formulas* are SMT-LIB text, and a function that "states" something returns one. A formula may be true of more than
+//! it states, so it must not be negated. Then the answer "impossible" is a proof, and an example is only a hint.
 //!
 //! | module | job |
 //! |---|---|
-//! | `attempts` | tries to find a rank, with ever more knowledge about the row |
-//! | `formulas`, `questions` | talk to the solver about one row and one step |
-//! | `regions` | finds a set that has all reachable rows, and one that has all waiting rows |
-//! | `elimination`, `fairness`, `components` | the proof by ranks and fairness |
-//! | `deadlines` | keeps that proof from waiting for a deadline beyond the end of the clock |
+//! | `attempts` | tries the proof with ever more knowledge |
+//! | `elimination`, `suffix`, `components` | applies the arguments until no world remains |
+//! | `fairness`, `deadlines`, `measures`, `other_rows` | the arguments |
+//! | `regions`, `waiting` | find a set that has all reachable rows, and one that has all waiting rows |
+//! | `formulas`, `questions` | talk to the solver about one step |
 //! | `traps` | helps the search for hangs, if there is no proof |
-//!
-//! In `P leads to G`, `P` is the *premise* and `G` the *goal*. A row *waits* from the premise until the goal, and a
-//! *hang* is a fair run in which it waits forever. A *measure* is a number that may be part of a rank. A rule with
-//! neither a proof nor a hang stays open.
 
 mod attempts;
 mod components;
@@ -22,22 +57,30 @@ mod deadlines;
 mod elimination;
 mod fairness;
 mod formulas;
+mod measures;
+mod other_rows;
 mod questions;
 mod regions;
+mod suffix;
 mod traps;
+mod waiting;
 
-use super::Prover;
 use super::claims::InductiveClaim;
-use crate::evidence::RuleEvidence;
-use crate::induction::solver::SolverError;
+use super::paths::path_of_one_row;
+use super::solver::SolverError;
+use crate::evidence::{Evidence, RuleEvidence, Setting};
 use crate::rules::RuleId;
 use crate::rules::row_liveness::RowLiveness;
-use attempts::Attempt;
+use crate::runs::RandomRuns;
+use attempts::{Attempt, Attempts};
+use elimination::{Rank, StuckComponent};
+use formulas::RowFormulas;
 use questions::RowQuestions;
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_smt::guesses::progress::facts;
 use selvedge_spec::interpret::{Row, Scope, World, due_at, has_transactions};
-use selvedge_spec::ir::{EntityId, Expr, System};
+use selvedge_spec::ir::build::{any, not};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, System};
 use std::collections::{BTreeMap, BTreeSet};
 use traps::TrapSolver;
 
@@ -54,153 +97,277 @@ pub(super) enum RankEffort {
 
 /// The result of the search for a rank.
 enum RankSearch {
-    /// The rule is proved. These are the names of the measures of its rank, the most significant first.
-    Proved(Vec<String>),
+    Proved {
+        rank: Rank,
+        certificate: String,
+    },
     /// A hang was found on the way, and is recorded in the evidence.
     Refuted,
-    /// There is no rank so far, and further work is not worthwhile or not allowed.
-    Abandoned,
-    /// All attempts have failed.
-    Stuck {
-        /// No progress was shown for the rows that satisfy one of these conditions.
-        stuck: Vec<Expr>,
-        /// The facts that were guessed about the row.
-        guesses: Vec<Expr>,
-    },
+    /// The method does not cover the rule.
+    Declined,
+    Failed(Failure),
 }
 
-impl<'a> Prover<'_, 'a> {
-    /// Proves a rule, or else seeks a hang with the solver's help.
-    pub(super) fn decide_liveness(
-        &mut self,
-        rule: RowLiveness<'a>,
-        proved: &[InductiveClaim<'a>],
-        effort: RankEffort,
-    ) -> Result<(), SolverError> {
-        // If a message changes the row within a transaction, the row may satisfy the goal only where no rule sees it. A
-        // rank would count that as the end of the wait.
-        if is_changed_by_message(self.setting.declared_system, rule.entity)
-            && has_transactions(&self.setting.with_message_rows.lowered)
-        {
-            return Ok(());
-        }
+/// What failed attempts have found out.
+#[derive(Default)]
+struct Failure {
+    /// The components to which no argument applies. There are none if the solver gave up, or was not asked.
+    stuck: Vec<StuckComponent>,
+    /// A command that is of no use, because a deadline of it may lie beyond the end of the clock.
+    too_late: Option<CommandId>,
+}
 
-        // The rule also stays open if a step on the entity cannot be encoded for the solver.
-        let Some(mut questions) = RowQuestions::new(self.setting, rule.entity, proved)? else { return Ok(()) };
-        self.runs().run_at_least_once();
-
-        match self.seek_rank(rule, &mut questions, effort)? {
-            RankSearch::Proved(rank) => self.record_rank(rule, rank, &questions),
-            RankSearch::Refuted => {}
-            RankSearch::Abandoned => self.record_missing_rank(rule, &questions),
-            RankSearch::Stuck { stuck, guesses } => {
-                self.record_missing_rank(rule, &questions);
-                self.seek_hang_among(rule, &mut questions, stuck, &guesses)?;
-            }
+impl RankSearch {
+    fn after(attempt: Attempt, rule: RowLiveness<'_>, questions: &RowQuestions<'_>) -> Self {
+        match attempt {
+            Attempt::Proved(rank) => Self::Proved { rank, certificate: questions.certificate(rule.name()) },
+            Attempt::Failed(stuck) => Self::Failed(Failure { stuck, too_late: questions.too_late.first().copied() }),
         }
-        questions.check()
+    }
+}
+
+/// The search for ranks, at work on the evidence of a check.
+pub(super) struct Ranks<'e, 'a> {
+    setting: &'a Setting<'a>,
+    /// The runs, with the evidence.
+    runs: RandomRuns<'e, 'a>,
+    /// The claims that the induction has proved.
+    proved: &'e [InductiveClaim<'a>],
+}
+
+impl<'e, 'a> Ranks<'e, 'a> {
+    pub(super) fn new(runs: RandomRuns<'e, 'a>, proved: &'e [InductiveClaim<'a>]) -> Self {
+        Self { setting: runs.setting, runs, proved }
     }
 
-    /// Makes ever costlier attempts to find a rank, with a brief search for a hang after the first.
-    fn seek_rank(
+    /// Lists the rules that lack a rank, and may have one.
+    pub(super) fn open_rules(evidence: &Evidence<'a>) -> Vec<RowLiveness<'a>> {
+        let mut rules = evidence.open_leads_to();
+        rules.retain(|rule| rule.has_fairness() && !has_rank(evidence, rule.index));
+        rules
+    }
+
+    /// Proves each open rule, or else seeks a hang. Returns lemmas with which a further call may prove more.
+    pub(super) fn decide(mut self, effort: RankEffort) -> Result<Vec<Expr>, SolverError> {
+        let mut lemmas = BTreeMap::new();
+        // A rule gets another turn when there are more proved rules that it can use.
+        let mut turns = BTreeSet::new();
+        while !self.runs.evidence.fails_fast() {
+            let mut open = Self::open_rules(self.runs.evidence).into_iter();
+            let Some(rule) = open.find(|rule| turns.insert((rule.index, self.usable_rules(*rule).len()))) else {
+                break;
+            };
+
+            let search = self.seek_rank(rule, effort)?;
+            lemmas.insert(rule.index, lemma_for(rule, &search));
+            self.record(rule, search);
+        }
+        Ok(lemmas.into_values().flatten().collect())
+    }
+
+    /// Lists the rules that the proof of a rule may use. Each has its rank already, so no argument is circular.
+    fn usable_rules(&self, rule: RowLiveness<'a>) -> Vec<RowLiveness<'a>> {
+        let proved = (0..rule.system.rules.len()).filter(|index| has_rank(self.runs.evidence, *index));
+        let others = proved.filter_map(|index| RowLiveness::of_leads_to(rule.system, index));
+        // A goal that is owed once says nothing about a suffix.
+        others.filter(|other| !other.is_owed_once && rule.assumes_fairness_of(other)).collect()
+    }
+
+    fn seek_rank(&mut self, rule: RowLiveness<'a>, effort: RankEffort) -> Result<RankSearch, SolverError> {
+        // Within a transaction, a row may satisfy the goal or enable a command where no rule and no fairness sees it.
+        let has_hidden_worlds = has_transactions(&self.setting.with_message_rows.lowered);
+        if has_hidden_worlds && is_changed_by_message(rule.system, rule.entity) {
+            return Ok(RankSearch::Declined);
+        }
+
+        let alone = match self.seek_with_own_row(rule, effort)? {
+            RankSearch::Failed(failure) => failure,
+            decided => return Ok(decided),
+        };
+        let usable_rules = self.usable_rules(rule);
+        if effort == RankEffort::Brief || has_hidden_worlds || usable_rules.is_empty() && !rule.involves_other_rows() {
+            return Ok(RankSearch::Failed(alone));
+        }
+
+        Ok(match self.seek_with_all_rows(rule, &usable_rules)? {
+            RankSearch::Declined => RankSearch::Failed(alone),
+            RankSearch::Failed(failure) if failure.stuck.is_empty() => RankSearch::Failed(alone),
+            search => search,
+        })
+    }
+
+    /// Makes ever costlier attempts with only the waiting row in sight, and seeks a hang after the first and the last.
+    fn seek_with_own_row(&mut self, rule: RowLiveness<'a>, effort: RankEffort) -> Result<RankSearch, SolverError> {
+        self.runs.run_at_least_once();
+        if rule.reads_other_rows() || self.is_futile_with_own_row(rule) {
+            return Ok(RankSearch::Failed(Failure::default()));
+        }
+        let Some(formulas) = RowFormulas::with_own_row(self.setting.places, rule.entity, self.proved) else {
+            return Ok(RankSearch::Declined);
+        };
+
+        let mut questions = RowQuestions::new(self.setting, formulas)?;
+        let search = self.alternate_attempts_and_hangs(rule, &mut questions, effort)?;
+        questions.check()?;
+        Ok(search)
+    }
+
+    fn alternate_attempts_and_hangs(
         &mut self,
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
         effort: RankEffort,
     ) -> Result<RankSearch, SolverError> {
-        // A row that no timer and no fair command frees has no rank. The attempts could only guide a search for a hang,
-        // but that follows a single row. It is impossible if, say, a fair command touches a second one.
-        if !self.runs().can_seek_hang(rule)
-            && self.observed_rows(rule).into_iter().flatten().any(|row| waits_for_others(rule, row))
-        {
-            return Ok(RankSearch::Abandoned);
-        }
-
-        if let Attempt::Proved(rank) = self.attempt_without_facts(rule, questions)? {
-            return Ok(RankSearch::Proved(rank));
+        let first = self.attempts(rule, questions).without_facts()?;
+        if matches!(first, Attempt::Proved(_)) {
+            return Ok(RankSearch::after(first, rule, questions));
         }
 
         // Most hangs are found in less time than the further attempts need.
-        if self.runs().seek_hang_briefly(rule, &mut TrapSolver::new(rule, questions, &[])) {
+        if self.runs.seek_hang_briefly(rule, &mut TrapSolver::new(rule, questions, &[])) {
             return Ok(RankSearch::Refuted);
         }
         if effort == RankEffort::Brief {
-            return Ok(RankSearch::Abandoned);
+            return Ok(RankSearch::after(Attempt::Failed(Vec::new()), rule, questions));
         }
 
-        let guesses = self.guess_facts(rule);
-        Ok(match self.attempt_with_facts(rule, questions, &guesses)? {
-            Attempt::Proved(rank) => RankSearch::Proved(rank),
-            Attempt::Failed(stuck) => RankSearch::Stuck { stuck, guesses },
-        })
+        let observed = self.observed_rows(rule);
+        let guesses = self.guess_facts(rule, &observed);
+        // The first rows are the base case of the facts. The observed ones only save questions.
+        let first_rows = self.setting.first.iter().flat_map(|world| world.rows(rule.entity));
+        let known_rows: Vec<_> = first_rows.chain(observed.into_iter().flatten()).collect();
+        let last = self.attempts(rule, questions).with_facts(&guesses, &known_rows)?;
+
+        if let Attempt::Failed(stuck) = &last
+            && self.finds_hang_among(rule, questions, stuck, &guesses)?
+        {
+            return Ok(RankSearch::Refuted);
+        }
+        Ok(RankSearch::after(last, rule, questions))
     }
 
-    /// Seeks a hang, starting from paths to rows that satisfy one of the `stuck` conditions.
-    fn seek_hang_among(
+    fn seek_with_all_rows(
+        &self,
+        rule: RowLiveness<'a>,
+        usable_rules: &[RowLiveness<'a>],
+    ) -> Result<RankSearch, SolverError> {
+        let Some(formulas) = RowFormulas::with_all_rows(self.setting.places, rule.entity, self.proved) else {
+            return Ok(RankSearch::Declined);
+        };
+
+        let mut questions = RowQuestions::new(self.setting, formulas)?;
+        let flow = ValueFlow::new(self.setting.places);
+        let attempt = self.attempts(rule, &mut questions).with_other_rows(&flow, usable_rules)?;
+        questions.check()?;
+        Ok(RankSearch::after(attempt, rule, &questions))
+    }
+
+    fn attempts<'q>(&'q self, rule: RowLiveness<'a>, questions: &'q mut RowQuestions<'a>) -> Attempts<'q, 'a> {
+        Attempts { rule, questions, kept_rank: self.runs.evidence.kept.rank(rule.index) }
+    }
+
+    /// Returns true if a row that nothing of its own frees has been observed. The attempts could then only guide a search
+    /// for a hang, but that follows a single row. It is impossible if, say, a fair command touches a second one.
+    fn is_futile_with_own_row(&self, rule: RowLiveness<'a>) -> bool {
+        !self.runs.can_seek_hang(rule)
+            && self.observed_rows(rule).into_iter().flatten().any(|row| waits_for_others(rule, row))
+    }
+
+    /// Seeks a hang, starting from paths to the rows of some components. Returns true if it has recorded one.
+    fn finds_hang_among(
         &mut self,
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
-        stuck: Vec<Expr>,
+        stuck: &[StuckComponent],
         guesses: &[Expr],
-    ) -> Result<(), SolverError> {
+    ) -> Result<bool, SolverError> {
         // The paths are only worth the work if a search for a hang can use them.
-        if !self.runs().can_seek_hang(rule) {
-            return Ok(());
+        if !self.runs.can_seek_hang(rule) {
+            return Ok(false);
         }
 
         let mut suspects = Vec::new();
-        for is_stuck in stuck {
-            let has_stuck_row = Expr::Quantified { all: false, entity: rule.entity, body: is_stuck.into() };
-            suspects.extend(self.path_of_one_row(&has_stuck_row)?);
+        for component in stuck {
+            let has_row = Expr::Quantified { all: false, entity: rule.entity, body: component.rows.clone().into() };
+            suspects.extend(path_of_one_row(&mut self.runs, &has_row)?);
         }
-        self.runs().seek_hang(rule, Some(&mut TrapSolver::new(rule, questions, guesses)), &suspects);
-        Ok(())
+        self.runs.seek_hang(rule, Some(&mut TrapSolver::new(rule, questions, guesses)), &suspects);
+        Ok(!self.runs.evidence.is_open_liveness(rule.index))
     }
 
     /// Lists, for each state, some different rows of the runs.
     fn observed_rows(&self, rule: RowLiveness<'a>) -> Vec<Vec<&Row>> {
         let mut by_state: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-        for row in self.evidence.seen_worlds.iter().flat_map(|(world, _)| world.rows(rule.entity)) {
+        for row in self.runs.evidence.seen_worlds.iter().flat_map(|(world, _)| world.rows(rule.entity)) {
             by_state.entry(row.state).or_default().insert(row);
         }
         let spread = |rows: BTreeSet<_>| rows.iter().copied().step_by(rows.len().div_ceil(MAX_OBSERVED)).collect();
         by_state.into_values().map(spread).collect()
     }
 
-    /// Guesses conditions on a row, from templates and from the observed rows.
-    fn guess_facts(&self, rule: RowLiveness<'a>) -> Vec<Expr> {
+    /// Guesses conditions on a row, from templates and from the observed rows of each state.
+    fn guess_facts(&self, rule: RowLiveness<'a>, observed: &[Vec<&Row>]) -> Vec<Expr> {
         let system = self.setting.system_with_logs;
         let world = &World::empty(system);
-        let scopes = |rows: Vec<_>| {
-            rows.into_iter().map(|row| Scope::world(system, world).with_bound_row(rule.entity, row)).collect()
-        };
-        let states: Vec<_> = self.observed_rows(rule).into_iter().map(scopes).collect();
+        let scope_of = |row| Scope::world(system, world).with_bound_row(rule.entity, row);
+        let states: Vec<_> = observed.iter().map(|rows| rows.iter().copied().map(scope_of).collect()).collect();
         facts(&ValueFlow::new(self.setting.places), rule.entity, &rule.read_fields(), &states)
     }
 
-    fn record_missing_rank(&mut self, rule: RowLiveness<'a>, questions: &RowQuestions<'a>) {
-        let reason = match questions.too_late.first() {
-            Some(command) => format!(
-                "a deadline of `{}` may lie after the year 4000, and so never pass: limit it by a guard or a type",
-                rule.system.command(*command).name
-            ),
-            None => "Z3 found no rank that shows progress for every value".to_owned(),
-        };
-        self.evidence.rules[RuleId::declared(rule.index).0].failed_induction = Some(reason);
-    }
-
-    fn record_rank(&mut self, rule: RowLiveness<'a>, rank: Vec<String>, questions: &RowQuestions<'a>) {
-        let id = RuleId::declared(rule.index);
-        let measures: String = rank.iter().map(|measure| format!(", `{measure}`")).collect();
-        let grounds = vec![format!(
-            "Z3 proved it by a rank that no command raises while the rule waits, and that a fair command lowers: the state{measures}"
-        )];
-        self.evidence.rules[id.0] =
-            RuleEvidence { grounds, is_inductive: true, rank: Some(rank), ..RuleEvidence::default() };
-
-        if self.setting.options.unbounded.certificate {
-            self.evidence.report.certificate += &questions.certificate(rule.system.rules[rule.index].name.as_str());
+    /// Adds the result of a search to the evidence.
+    fn record(&mut self, rule: RowLiveness<'a>, search: RankSearch) {
+        let evidence = &mut *self.runs.evidence;
+        let of_rule = &mut evidence.rules[RuleId::declared(rule.index).0];
+        match search {
+            RankSearch::Proved { rank, certificate } => {
+                let grounds = grounds(rule.system, &rank);
+                let rank = Some(rank.measures);
+                *of_rule = RuleEvidence { grounds, is_inductive: true, rank, ..RuleEvidence::default() };
+                if self.setting.options.unbounded.certificate {
+                    evidence.report.certificate += &certificate;
+                }
+            }
+            RankSearch::Failed(failure) => of_rule.failed_induction = Some(reason(rule.system, &failure)),
+            RankSearch::Refuted | RankSearch::Declined => {}
         }
+    }
+}
+
+fn has_rank(evidence: &Evidence<'_>, rule: usize) -> bool {
+    evidence.rules[RuleId::declared(rule).0].rank.is_some()
+}
+
+/// Returns the claim that no row is in a dead end at which a search has failed.
+fn lemma_for(rule: RowLiveness<'_>, search: &RankSearch) -> Option<Expr> {
+    let RankSearch::Failed(Failure { stuck, .. }) = search else { return None };
+    let body = not(any(stuck.iter().map(|component| component.dead_end.clone())));
+
+    // In a condition of enabling, `now` is later than every deadline. An invariant cannot say that.
+    if stuck.is_empty() || body.reads_clock() {
+        return None;
+    }
+    Some(Expr::Quantified { all: true, entity: rule.entity, body: body.into() })
+}
+
+fn grounds(system: &System, rank: &Rank) -> Vec<String> {
+    let measures: String = rank.measures.iter().map(|measure| format!(", `{measure}`")).collect();
+    let mut grounds = vec![format!(
+        "Z3 proved it by a rank that no command raises while the rule waits, and that a fair command lowers: the state{measures}"
+    )];
+    grounds.extend(
+        rank.helpers.iter().map(|it| format!("it needs the progress of other rows of `{}`", system.entity(*it).name)),
+    );
+    grounds.extend(rank.rules.iter().map(|it| format!("it needs the rule `{}`", system.rules[*it].name)));
+    grounds
+}
+
+fn reason(system: &System, failure: &Failure) -> String {
+    match failure.too_late {
+        Some(command) => format!(
+            "a deadline of `{}` may lie after the year 4000, and so never pass: limit it by a guard or a type",
+            system.command(command).name
+        ),
+        None => "Z3 found no rank that shows progress for every value".to_owned(),
     }
 }
 

@@ -1,18 +1,14 @@
-//! Asks the solver about one row and one step, for the proof of a liveness rule.
+//! Asks the solver about one step.
 //!
-//! A *question* is a list of formulas, such as "the row is `Copying` before the step" and "the step lowers `done`".
-//! [`RowFormulas`] builds its parts as SMT-LIB text, and `example` asks it. The *certificate* is a
-//! script that repeats the questions whose answer was "impossible".
-//!
-//! All questions share one script, which admits every world that satisfies the proved claims about that row. Each question
-//! adds formulas that are true of the worlds and steps that it is about. So "impossible" is a proof, and an example is a hint.
+//! A *question* is a list of formulas, such as "the row is `Copying` before the step" and "the step lowers `done`". All
+//! questions share one script, which admits every world that satisfies the proved claims. The *certificate* is a script
+//! that repeats the questions whose answer was "impossible".
 
 use super::formulas::RowFormulas;
 use crate::evidence::Setting;
-use crate::induction::claims::InductiveClaim;
 use crate::induction::solver::{SmtSolver, SolverAnswer, SolverError, Tactic, UNLIMITED_WORK};
-use selvedge_smt::encoding::{LOGIC, and, question};
-use selvedge_spec::ir::{CommandId, EntityId};
+use selvedge_smt::encoding::{and, question};
+use selvedge_spec::ir::CommandId;
 use std::collections::BTreeSet;
 
 /// The work for most questions, in the solver's units.
@@ -38,6 +34,9 @@ impl QuestionBudget {
     /// The budget of an attempt at a proof. It splits hard questions: a caller asks for examples until there is none,
     /// and that last question is often far harder than those before it.
     pub(super) const FOR_PROOF: Self = Self { questions: 1_500, work: ATTEMPT_WORK, splits_hard_questions: true };
+
+    /// The budget of an attempt with all rows in sight, whose questions are far longer.
+    pub(super) const ACROSS_ROWS: Self = Self { questions: 600, work: ATTEMPT_WORK / 5, ..Self::FOR_PROOF };
 
     /// The budget for questions that are not worth a second try.
     pub(super) fn brief(questions: usize) -> Self {
@@ -74,41 +73,34 @@ enum ExampleAnswer {
     },
 }
 
+/// Commands that the solver has received.
+enum Sent {
+    Definitions(String),
+    /// The assertions of a question without an example.
+    Refuted(String),
+}
+
 pub(super) struct RowQuestions<'a> {
     solver: SmtSolver<'a>,
     pub(super) formulas: RowFormulas<'a>,
     /// The commands on which a proof could not rely, because a deadline of theirs may lie beyond the end of the clock.
     pub(super) too_late: BTreeSet<CommandId>,
-    /// The definitions that the solver has received.
-    sent: String,
-    /// The questions without an example, on which a proof may rest.
-    refuted: Vec<String>,
+    /// The [hypotheses](RowFormulas::hypotheses) for the definitions that the solver has received.
+    hypotheses: String,
+    /// What a proof may rest on, in the order in which the solver has received it.
+    transcript: Vec<Sent>,
     budget: QuestionBudget,
     /// The work that the solver has done since it started.
     spent: u64,
 }
 
 impl<'a> RowQuestions<'a> {
-    /// Returns `None` if a step on the entity has no encoding.
-    pub(super) fn new(
-        setting: &Setting<'a>,
-        entity: EntityId,
-        proved: &[InductiveClaim<'a>],
-    ) -> Result<Option<Self>, SolverError> {
-        let Some(formulas) = RowFormulas::new(setting.places, entity, proved) else { return Ok(None) };
-
+    pub(super) fn new(setting: &Setting<'a>, formulas: RowFormulas<'a>) -> Result<Self, SolverError> {
         let mut solver = SmtSolver::start(setting.options, setting.started)?;
         solver.execute(&(solver.reset(UNLIMITED_WORK) + &Tactic::Triggers.settings()))?;
         let budget = QuestionBudget::FOR_PROOF;
-        Ok(Some(Self {
-            solver,
-            formulas,
-            too_late: BTreeSet::new(),
-            sent: String::new(),
-            refuted: Vec::new(),
-            budget,
-            spent: 0,
-        }))
+        let too_late = BTreeSet::new();
+        Ok(Self { solver, formulas, too_late, hypotheses: String::new(), transcript: Vec::new(), budget, spent: 0 })
     }
 
     /// Gives the next questions a budget, in place of what is left of the previous one.
@@ -127,7 +119,7 @@ impl<'a> RowQuestions<'a> {
 
     /// Leaves the questions so far out of the certificate.
     pub(super) fn clear_certificate(&mut self) {
-        self.refuted.clear();
+        self.transcript.retain(|sent| matches!(sent, Sent::Definitions(_)));
     }
 
     /// Returns false if no world and no step satisfy all these formulas.
@@ -143,9 +135,10 @@ impl<'a> RowQuestions<'a> {
         self.budget.questions -= 1;
 
         let definitions = self.formulas.take_definitions();
-        self.sent += &definitions;
         if !definitions.is_empty() {
             self.solver.execute(&definitions)?;
+            self.transcript.push(Sent::Definitions(definitions));
+            self.hypotheses = self.formulas.hypotheses();
         }
 
         let mut answer = self.ask(&and(parts), terms, QUESTION_WORK)?;
@@ -162,7 +155,7 @@ impl<'a> RowQuestions<'a> {
 
     /// Asks about one outcome at a time, which is far easier than all at once. The cases cover all steps.
     fn ask_in_cases(&mut self, parts: &[String], terms: &[String]) -> Result<ExampleAnswer, SolverError> {
-        for case in self.formulas.step.cases() {
+        for case in self.formulas.step_on(self.formulas.waiting).cases() {
             let answer = self.ask(&and(&[parts, &[case]].concat()), terms, CASE_WORK)?;
             if matches!(answer, ExampleAnswer::Possible { .. }) {
                 return Ok(answer);
@@ -172,7 +165,7 @@ impl<'a> RowQuestions<'a> {
     }
 
     fn ask(&mut self, formula: &str, terms: &[String], work: u32) -> Result<ExampleAnswer, SolverError> {
-        let assertion = format!("(push)\n(assert {formula})\n");
+        let assertion = format!("(push)\n{}(assert {formula})\n", self.hypotheses);
         // A limit that stayed would apply to the whole scope.
         let check = format!("(set-option :rlimit {work})\n(check-sat)\n(set-option :rlimit 0)");
         let verdict = self.solver.ask(&format!("{assertion}{check}"))?;
@@ -190,7 +183,7 @@ impl<'a> RowQuestions<'a> {
         self.charge_work()?;
 
         if verdict == SolverAnswer::Unsat {
-            self.refuted.push(assertion);
+            self.transcript.push(Sent::Refuted(assertion));
         }
         Ok(answer)
     }
@@ -205,11 +198,17 @@ impl<'a> RowQuestions<'a> {
 
     /// Returns the commands that repeat the refuted questions.
     pub(super) fn certificate(&self, rule: &str) -> String {
-        let script = self.sent.strip_prefix(LOGIC).unwrap_or(&self.sent);
-        let mut text = format!("(reset)\n{}{LOGIC}{script}", Tactic::Triggers.settings());
-        for (number, assertion) in (1..).zip(&self.refuted) {
-            text +=
-                &format!("{assertion}{}(pop)\n", question("unsat", &format!("step {number} of the rank for {rule}")));
+        let mut text = format!("(reset)\n{}", Tactic::Triggers.settings());
+        let mut number = 0;
+        for sent in &self.transcript {
+            match sent {
+                Sent::Definitions(definitions) => text += definitions,
+                Sent::Refuted(assertions) => {
+                    number += 1;
+                    let question = question("unsat", &format!("step {number} of the rank for {rule}"));
+                    text += &format!("{assertions}{question}(pop)\n");
+                }
+            }
         }
         text
     }

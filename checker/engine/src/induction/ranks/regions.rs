@@ -1,23 +1,19 @@
 //! A set of rows that contains all those which some steps can reach (abstract reachability).
 //!
-//! The rows are divided into *nodes* by their state and a few *flags*: small fields, and comparisons that a guard
-//! makes. The *facts* of a node are the guessed conditions that no row of it has broken so far. The set consists of the
-//! rows that lie in a reached node and satisfy its facts. It grows while the solver finds a step to a row outside it.
+//! The *facts* of a node are the guessed conditions that no row of it has broken so far. The set consists of the rows
+//! that lie in a reached node and satisfy its facts. It grows while the solver finds a step to a row outside it.
 //!
 //! With the flag `tries < 3`, one node is "in `Open`, with `tries < 3`". Its first row has `tries = 0`, so the guesses
 //! `tries == 0` and `tries >= 0` are both facts. Then the solver finds a step to `tries = 1`, and only the second
 //! remains.
-//!
-//! A function that "states" something returns a formula as SMT-LIB text.
 
-use super::formulas::RowFormulas;
+use super::formulas::{ProofRow, RowFormulas};
 use super::questions::{Abort, RowQuestions};
-use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::{and, integer, or};
 use selvedge_spec::interpret::{Row, Scope, World};
 use selvedge_spec::ir::build::{all, any, compare, not};
-use selvedge_spec::ir::{Comparison, Expr, Literal, Path, Root, Slot, StateId, Step, ValueExpr};
+use selvedge_spec::ir::{Comparison, Expr, Literal, Path, Root, Slot, StateId, Step, System, ValueExpr};
 use selvedge_spec::places::number;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,6 +30,10 @@ impl Node {
     /// Takes the solver's values for the [terms of a node](Regions::node_terms).
     pub(super) fn from_values(values: &[i128]) -> Self {
         Self { state: values[0], flags: values[1..].to_vec() }
+    }
+
+    fn state(&self) -> Option<StateId> {
+        self.state.try_into().ok().map(StateId)
     }
 
     /// Reverses [`Self::from_values`].
@@ -53,7 +53,9 @@ pub(super) enum Growth {
 
 #[derive(Clone)]
 pub(super) struct Regions<'a> {
-    rule: RowLiveness<'a>,
+    system: &'a System,
+    /// The row of which its formulas speak.
+    pub(super) row: ProofRow,
     /// The path to the state of the row.
     state: Expr,
     /// The expressions whose values divide the rows of a state. A path is a small field, and any other is a condition.
@@ -70,8 +72,8 @@ pub(super) fn column(slot: Slot) -> Path {
 
 impl<'a> Regions<'a> {
     /// Returns the empty set.
-    pub(super) fn new(rule: RowLiveness<'a>, flags: Vec<Expr>, guesses: Vec<Expr>) -> Self {
-        Self { rule, state: Expr::Path(column(Slot::State)), flags, guesses, facts: BTreeMap::new() }
+    pub(super) fn new(system: &'a System, row: ProofRow, flags: Vec<Expr>, guesses: Vec<Expr>) -> Self {
+        Self { system, row, state: Expr::Path(column(Slot::State)), flags, guesses, facts: BTreeMap::new() }
     }
 
     pub(super) fn nodes(&self) -> Vec<Node> {
@@ -79,13 +81,13 @@ impl<'a> Regions<'a> {
     }
 
     pub(super) fn states(&self) -> BTreeSet<StateId> {
-        self.facts.keys().filter_map(|node| node.state.try_into().ok()).map(StateId).collect()
+        self.facts.keys().filter_map(Node::state).collect()
     }
 
     /// Makes the set contain a row.
     pub(super) fn add_row(&mut self, row: &Row) {
-        let world = World::empty(self.rule.system);
-        let scope = Scope::world(self.rule.system, &world).with_bound_row(self.rule.entity, row);
+        let world = World::empty(self.system);
+        let scope = Scope::world(self.system, &world).with_bound_row(self.row.entity, row);
         let value_of = |flag: &Expr| match flag {
             Expr::Path(path) => scope.source(&ValueExpr::Path(path.clone())).ok().flatten().as_ref().and_then(number),
             condition => scope.holds(condition).ok().map(i128::from),
@@ -118,7 +120,7 @@ impl<'a> Regions<'a> {
 
     /// Returns the terms whose values are the node of the row.
     pub(super) fn node_terms(&self, formulas: &mut RowFormulas<'_>, moment: Moment) -> Vec<String> {
-        self.node_parts().map(|part| formulas.number(part, moment)).collect()
+        self.node_parts().map(|part| formulas.number(part, self.row.at(moment))).collect()
     }
 
     /// States that the row is in a node. This formula is exact, so it can be negated.
@@ -135,6 +137,15 @@ impl<'a> Regions<'a> {
         any(nodes.iter().map(is_in))
     }
 
+    /// Returns the condition that a row has the state and the facts of one of some nodes, whatever its flags are.
+    pub(super) fn facts_of(&self, nodes: &[Node]) -> Expr {
+        let case_of = |node: &Node| {
+            let is_in_state = Expr::In(Root::Bound(0), node.state().into_iter().collect());
+            all([is_in_state].into_iter().chain(self.facts[node].iter().map(|fact| self.guesses[*fact].clone())))
+        };
+        any(nodes.iter().map(case_of).collect::<BTreeSet<_>>())
+    }
+
     /// States that the row before the step is in the set.
     pub(super) fn contains_row(&self, formulas: &mut RowFormulas<'_>) -> String {
         self.contains_row_in(formulas, &self.nodes())
@@ -145,21 +156,21 @@ impl<'a> Regions<'a> {
         let mut cases = Vec::new();
         for node in nodes {
             let mut parts = vec![self.is_in_node(formulas, node, Moment::Before)];
-            parts.extend(self.facts[node].iter().map(|it| formulas.holds(&self.guesses[*it], Moment::Before)));
+            parts.extend(self.facts[node].iter().map(|it| formulas.holds(&self.guesses[*it], self.row.before())));
             cases.push(formulas.abbreviated(and(&parts)));
         }
-        let formula = and(&[formulas.exists(Moment::Before), or(&cases)]);
+        let formula = and(&[formulas.exists(self.row.before()), or(&cases)]);
         formulas.abbreviated(formula)
     }
 
     /// Asks the solver for a step that satisfies some formulas and leads to a row outside the set, and adds that row.
     pub(super) fn grow(&mut self, questions: &mut RowQuestions<'_>, step: &[String]) -> Result<Growth, Abort> {
         let formulas = &mut questions.formulas;
-        let guess_fails: Vec<_> = self.guesses.iter().map(|guess| formulas.fails(guess, Moment::After)).collect();
+        let guess_fails: Vec<_> = self.guesses.iter().map(|guess| formulas.fails(guess, self.row.after())).collect();
 
         // The row after the step is outside the set if it breaks a fact of each node in which it lies.
         let mut parts = step.to_vec();
-        parts.push(formulas.exists(Moment::After));
+        parts.push(formulas.exists(self.row.after()));
         for (node, facts) in &self.facts {
             let fact_fails: Vec<_> = facts.iter().map(|guess| guess_fails[*guess].clone()).collect();
             let is_outside = format!("(=> {} {})", self.is_in_node(formulas, node, Moment::After), or(&fact_fails));

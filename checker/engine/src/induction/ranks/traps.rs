@@ -1,17 +1,16 @@
 //! Uses Z3 to show that a row can wait forever, for the search for counterexamples to a liveness rule.
 //!
-//! A row *waits* from the premise of the rule until its goal. A *hang* is a fair run in which it waits forever, and a
-//! *trap* is a set of waiting rows that no fair command and no timer leaves. For example, if the goal needs
+//! A *trap* is a set of waiting rows that no fair command and no timer leaves. For example, if the goal needs
 //! `done == size` and the only fair command raises `done`, the waiting rows with `done > size` are a trap.
 //!
 //! A trap refutes a rule because some fair run executes only the fair commands and the timers: it takes them in turn,
 //! whenever they are enabled. If none of their steps leaves a set of waiting rows, that run waits forever.
 
+use super::formulas::ProofRow;
 use super::questions::{Abort, QuestionBudget, RowQuestions};
 use super::regions::{Growth, Regions, column};
 use crate::rules::row_liveness::{RowLiveness, covers};
 use crate::runs::HangSolver;
-use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::or;
 use selvedge_smt::guesses::progress::{facts_of_rows, flags};
 use selvedge_spec::interpret::Row;
@@ -48,13 +47,14 @@ impl<'q, 'a> TrapSolver<'q, 'a> {
         let mut trap = self.set_around(rows);
 
         let formulas = &mut self.questions.formulas;
-        let has_effect = formulas.step.has_effect.clone();
-        let is_fair = formulas.step.is_answered_by(|command, outcome| {
+        let row = formulas.waiting;
+        let has_effect = formulas.step_on(row).has_effect.clone();
+        let is_fair = formulas.step_on(row).is_answered_by(|command, outcome| {
             let is_timer = rule.system.command(command).due.is_some();
             is_timer || rule.fair.iter().any(|fair| covers(fair, command, outcome))
         });
-        let ends_wait = or(&[formulas.is_absent(Moment::After), formulas.holds(rule.goal, Moment::After)]);
-        let waits = formulas.fails(rule.goal, Moment::Before);
+        let ends_wait = or(&[formulas.is_absent(row.after()), formulas.holds(rule.goal, row.after())]);
+        let waits = formulas.fails(rule.goal, row.before());
 
         loop {
             let is_in_trap = trap.contains_row(&mut self.questions.formulas);
@@ -80,7 +80,7 @@ impl<'q, 'a> TrapSolver<'q, 'a> {
         let further_conditions = Vec::new();
         let small_fields = flags(rule.system, rule.entity, &read, further_conditions);
 
-        let mut set = Regions::new(rule, small_fields, guesses);
+        let mut set = Regions::new(rule.system, ProofRow::waiting(rule.entity), small_fields, guesses);
         rows.iter().step_by(rows.len().div_ceil(MAX_FIRST_ROWS)).for_each(|row| set.add_row(row));
         set
     }
@@ -106,9 +106,10 @@ impl HangSolver for TrapSolver<'_, '_> {
     /// Returns true if Z3 proves that the steps of `fair` have no effect on any row that is [like this one](like_row).
     fn is_disabled(&mut self, fair: &Fairness, row: &Row, fields: &BTreeSet<FieldId>) -> bool {
         let formulas = &mut self.questions.formulas;
-        let is_alike = formulas.holds(&like_row(self.rule, row, fields), Moment::Before);
-        let executes = formulas.step.is_answered_by(|command, outcome| covers(fair, command, outcome));
-        let has_effect = formulas.step.has_effect.clone();
+        let is_alike = formulas.holds(&like_row(self.rule, row, fields), formulas.waiting.before());
+        let step = formulas.step_on(formulas.waiting);
+        let executes = step.is_answered_by(|command, outcome| covers(fair, command, outcome));
+        let has_effect = step.has_effect.clone();
 
         self.questions.start_budget(QuestionBudget::brief(1));
         matches!(self.questions.is_possible(&[is_alike, executes, has_effect]), Ok(false))

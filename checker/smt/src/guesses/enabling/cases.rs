@@ -1,4 +1,4 @@
-//! Turns "some input lets this outcome change the row" into conditions on the row alone.
+//! Turns "some input lets this outcome change the row" into conditions without an input.
 //!
 //! A *witness* is an expression over the row that is tried as the value of an input. The inputs are replaced one after
 //! the other, and each combination of witnesses is a *case*. For
@@ -14,12 +14,13 @@
 //! Proofs of liveness trust the result. A condition may be false although the command is enabled, which only costs
 //! proofs, but it must never be true otherwise. `all([])` is true, and `any([])` is false.
 
+use super::Sight;
 use super::changes::changes_of;
-use super::inputs::{reads_input, with_first_element, with_input};
+use super::inputs::{reads_input, with_first_element, with_input, with_input_in_keys};
 use super::witnesses::CommandInput;
 use crate::guesses::terms::{compare, int};
 use selvedge_spec::ir::build::{all, any, not};
-use selvedge_spec::ir::{Arithmetic, Command, Comparison, Elements, Expr, OutcomeId, Path, System, Time};
+use selvedge_spec::ir::{Aggregate, Arithmetic, Command, Comparison, Elements, Expr, OutcomeId, Path, System, Time};
 use std::collections::BTreeSet;
 
 /// The maximum number of cases for one outcome.
@@ -29,7 +30,7 @@ const MAX_CASES: usize = 128;
 struct WitnessCase {
     /// The condition that the witnesses are legal inputs, and that the outcome answers them.
     answers: Expr,
-    /// Conditions of which each implies that the row changes.
+    /// Conditions of which each implies that a row changes.
     changes: Vec<Expr>,
 }
 
@@ -59,16 +60,15 @@ impl WitnessCase {
 /// 1. It addresses this row. The only witness for the key is the key of the row.
 /// 2. Its values have their types. `admits` tests the range of an integer. Any other witness is a variant or a Boolean,
 ///    an element of a list of that type, or a text with which the outcome compares the input.
-/// 3. The outcome answers it. That is `guards_of`, in which every input must be replaced. The row alone has to decide
-///    the result, so the guards may read no other row, and the clock only so that their result stops changing
-///    once all deadlines have passed.
-/// 4. The row changes. One of the conditions of `changes_of` holds, with the same witnesses.
+/// 3. The outcome answers it. That is `guards_of`, in which every input must be replaced. The guards may read only
+///    the rows in sight, and the clock only so that their result stops changing once the row's deadlines have passed.
+/// 4. A row changes. One of the conditions of `changes_of` holds, with the same witnesses.
 ///
 /// A value without a witness is read by neither the guards nor the remaining changes, so any will do.
-pub(super) fn witnessed(system: &System, command: &Command, id: OutcomeId) -> Vec<Expr> {
+pub(super) fn witnessed(system: &System, command: &Command, id: OutcomeId, sight: Sight) -> Vec<Expr> {
     let guards = guards_of(command, id);
-    let changes = changes_of(system, command, id);
-    if changes.is_empty() || guards.relates_rows() || guards.contains(is_unsupported_use_of_clock) {
+    let changes = changes_of(system, command, id, sight);
+    if changes.is_empty() || !sight.covers(&guards) || guards.contains(is_unsupported_use_of_clock) {
         return Vec::new();
     }
 
@@ -116,7 +116,8 @@ fn replace_by_values(cases: &[WitnessCase], input: CommandInput<'_>, values: &[E
     let mut replaced = Vec::new();
     for value in values.iter().take((MAX_CASES / cases.len()).max(2)) {
         for case in cases {
-            replaced.push(case.replaced(input.admits(value), |part| with_input(part, input.index, value)));
+            let replace = |part: &Expr| with_input_in_keys(&with_input(part, input.index, value), input.index, value);
+            replaced.push(case.replaced(input.admits(value), replace));
         }
     }
     replaced
@@ -133,5 +134,8 @@ fn is_unsupported_use_of_clock(part: &Expr) -> bool {
     );
     // The deadlines of `some t in self.slots: t <= now` are elements of a list, and not values of the row.
     let has_deadline_from_list = matches!(part, Expr::Compare(..) | Expr::Elements(_)) && part.reads_elements();
-    (may_be_periodic || has_deadline_from_list) && part.reads_clock()
+    // Nor is a deadline that another row has.
+    let has_deadline_of_other_row =
+        (matches!(part, Expr::Compare(..)) && part.relates_rows()) || Aggregate::of(part).is_some();
+    (may_be_periodic || has_deadline_from_list || has_deadline_of_other_row) && part.reads_clock()
 }

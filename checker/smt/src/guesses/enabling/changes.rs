@@ -1,54 +1,104 @@
-//! Conditions under which an outcome certainly changes its row, such as `self.open != input.n` for
+//! Conditions under which an outcome certainly changes a row, such as `self.open != input.n` for
 //! `set { open = input.n }`. An assignment for which there is no such condition is left out.
 //!
 //! Proofs of liveness trust the result. A condition may be false although the command is enabled, which only costs
 //! proofs, but it must never be true otherwise. `all([])` is true, and `any([])` is false.
 
+use super::Sight;
 use crate::guesses::terms::{column, compare, element, int, over};
 use selvedge_spec::ir::build::{all, any, not};
 use selvedge_spec::ir::{
-    Assignment, Command, Comparison, Effect, Elements, Expr, Field, ListEdit, ListQuery, Literal, OutcomeId, Path,
-    Root, Slot, System, Type, ValueExpr,
+    Change, Command, Comparison, Effect, Elements, Expr, Field, ListEdit, ListQuery, Literal, OutcomeId, Path,
+    RelatedChange, Root, Slot, System, Target, Type, ValueExpr,
 };
 use selvedge_spec::places::{ValueSort, sort_of};
 use selvedge_spec::proof_scope::has_list_operations;
 
-/// Lists conditions, each of which implies that an outcome changes its row.
+/// Lists conditions, each of which implies that an outcome changes a row.
 ///
-/// One difference is enough, so each condition is about one part: the existence of the row, its state, or one field.
-/// Leaving one out is safe. That happens to those that read another row or the clock, since the row and the input alone
-/// must decide the result.
-pub(super) fn changes_of(system: &System, command: &Command, id: OutcomeId) -> Vec<Expr> {
-    let entity = system.entity(command.entity);
+/// One difference is enough, so each condition is about one part: the existence of a row, its state, or one field.
+/// Leaving one out is safe. That happens to those that read the clock, or a row that is out of sight.
+pub(super) fn changes_of(system: &System, command: &Command, id: OutcomeId, sight: Sight) -> Vec<Expr> {
     let outcome = command.outcome(id);
-    let mut changes = match outcome.effect {
-        Effect::Delete => vec![all([])],
-        Effect::Move(taken) => vec![not(Expr::In(Root::Row, [entity.move_(taken).to].into()))],
-        Effect::Update => Vec::new(),
-        // The conditions are about an existing row, and these effects change none.
-        Effect::Create(_) | Effect::Keep | Effect::Reject { .. } => return Vec::new(),
-    };
+    let own = Change { entity: command.entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
 
-    let is_set = |field| outcome.sets.iter().any(|set| set.field == field);
-    let cleared = outcome.clears.iter().filter(|field| !is_set(**field));
-    changes.extend(cleared.map(|field| is_some(column(Root::Row, Slot::Field(*field)))));
-    changes.extend(outcome.sets.iter().filter_map(|set| assignment_changes(system, entity.field(set.field), set)));
-    changes.retain(|change| !change.relates_rows() && !change.reads_clock());
+    let mut changes = changes_of_row(system, own, &Root::Row);
+    changes.extend(outcome.also.iter().flat_map(|also| changes_of_other_rows(system, also)));
+    changes.retain(|change| sight.covers(change) && !change.reads_clock());
     changes
 }
 
-/// Returns a condition that implies that an assignment changes its field.
-fn assignment_changes(system: &System, field: &Field, set: &Assignment) -> Option<Expr> {
-    let path = column(Root::Row, Slot::Field(set.field));
+/// Lists conditions, each of which implies that an `also` changes some row.
+fn changes_of_other_rows(system: &System, also: &RelatedChange) -> Vec<Expr> {
+    match &also.target {
+        Target::One(lookup) => {
+            let row = Root::Other(lookup.clone().into());
+            let changes = changes_of_row(system, also.change(), &row);
+            changes.into_iter().map(|change| all([Expr::Exists(row.clone(), true), change])).collect()
+        }
+        Target::Each { entity, condition } => {
+            let in_some_row = |change| Expr::Quantified {
+                all: false,
+                entity: *entity,
+                body: all([condition.clone(), change]).into(),
+            };
+            changes_of_row(system, also.change(), &Root::Bound(0)).into_iter().map(in_some_row).collect()
+        }
+    }
+}
+
+/// Lists conditions, each of which implies that a change leaves an existing row different.
+fn changes_of_row(system: &System, change: Change<'_>, row: &Root) -> Vec<Expr> {
+    let entity = system.entity(change.entity);
+    let mut changes = match change.effect {
+        Effect::Delete => vec![all([])],
+        Effect::Move(taken) => vec![not(Expr::In(row.clone(), [entity.move_(*taken).to].into()))],
+        Effect::Update => Vec::new(),
+        // These effects change no existing row.
+        Effect::Create(_) | Effect::Keep | Effect::Reject { .. } => return Vec::new(),
+    };
+
+    let path_of = |field| column(row.clone(), Slot::Field(field));
+    let is_set = |field| change.sets.iter().any(|set| set.field == field);
+    let cleared = change.clears.iter().filter(|field| !is_set(**field));
+    changes.extend(cleared.map(|field| is_some(path_of(*field))));
+    for set in change.sets {
+        changes.extend(assignment_changes(system, entity.field(set.field), &path_of(set.field), &set.value));
+    }
+    changes
+}
+
+/// Returns a condition that implies that assigning a value changes the field at a path.
+fn assignment_changes(system: &System, field: &Field, path: &Path, value: &ValueExpr) -> Option<Expr> {
+    let content_differs = content_differs(system, field, path, value);
+    if !field.optional {
+        return content_differs;
+    }
+
+    let gets_other_value = any([is_none(path.clone())].into_iter().chain(content_differs));
+    Some(match value {
+        ValueExpr::Absent => is_some(path.clone()),
+        // The source may be absent too, unless it is an input: a witness is present, and so can any other input be.
+        ValueExpr::Path(source) if !is_input(source) => any([
+            all([is_some(source.clone()), gets_other_value]),
+            all([is_none(source.clone()), is_some(path.clone())]),
+        ]),
+        _ => gets_other_value,
+    })
+}
+
+fn is_input(path: &Path) -> bool {
+    path.root == Root::Input && path.steps.len() == 1
+}
+
+/// Returns a condition that implies that a value differs from that of the field at a path, if both are present.
+fn content_differs(system: &System, field: &Field, path: &Path, value: &ValueExpr) -> Option<Expr> {
     let stored = Expr::Path(path.clone());
     let (sort, _) = sort_of(system, &field.ty);
     let is_scalar = matches!(sort, ValueSort::Bool | ValueSort::Enum | ValueSort::Int)
         || *system.underlying_type(&field.ty) == Type::String;
 
-    let content_differs = match &set.value {
-        ValueExpr::Absent => return Some(is_some(path)),
-        // The source may be absent too.
-        ValueExpr::Path(_) if field.optional => return None,
+    Some(match value {
         // A Boolean that is computed by a condition: exactly one of the old and the new value is true.
         ValueExpr::Number(condition) if condition.is_condition() => {
             let condition = (**condition).clone();
@@ -58,11 +108,10 @@ fn assignment_changes(system: &System, field: &Field, set: &Assignment) -> Optio
         value if is_empty_list(value) && has_list_operations(system) => {
             compare(Comparison::Gt, &Elements::length(path.clone()).into(), &int(0))
         }
-        ValueExpr::List(base, edits) if **base == ValueExpr::Path(path.clone()) => edit_changes(&path, edits)?,
+        ValueExpr::List(base, edits) if **base == ValueExpr::Path(path.clone()) => edit_changes(path, edits)?,
         value if is_scalar => compare(Comparison::Ne, &stored, &as_operand(value)?),
         _ => return None,
-    };
-    Some(if field.optional { any([is_none(path), content_differs]) } else { content_differs })
+    })
 }
 
 fn is_some(path: Path) -> Expr {

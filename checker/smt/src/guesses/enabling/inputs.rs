@@ -2,6 +2,7 @@
 //!
 //! Throughout, `index` is the position of that input in its command. `all([])` is true, and `any([])` is false.
 
+use crate::guesses::substitution::with_roots;
 use crate::guesses::terms::{element, over, sought_element};
 use selvedge_spec::ir::build::{all, any};
 use selvedge_spec::ir::{Expr, ListQuery, Path, Root, Step};
@@ -45,6 +46,18 @@ pub(super) fn with_input(expr: &Expr, index: usize, value: &Expr) -> Expr {
         (Expr::Is(path, false), _) if is_whole_input(path, index) => any([]),
         _ => expr.map_children(|child, _| with_input(child, index, value)),
     }
+}
+
+/// Replaces an input where it is the key of a row, as in `Room[input.id]`. Only a path can stand there.
+pub(super) fn with_input_in_keys(expr: &Expr, index: usize, value: &Expr) -> Expr {
+    let Expr::Path(value) = value else { return expr.clone() };
+    with_roots(expr, &mut |root| {
+        if let Root::Other(lookup) = root
+            && input_of(&lookup.key) == Some(index)
+        {
+            lookup.key = value.extended(&lookup.key.steps[1..]);
+        }
+    })
 }
 
 /// Replaces an input by the first element of a list, which the caller requires not to be empty. A use of the input that

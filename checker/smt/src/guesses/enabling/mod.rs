@@ -9,7 +9,7 @@
 //! | module | job |
 //! |---|---|
 //! | `cases` | the conditions for one outcome, one for each combination of witnesses |
-//! | `changes` | the conditions under which an outcome changes its row |
+//! | `changes` | the conditions under which an outcome changes a row |
 //! | `witnesses` | the values to try for an input |
 //! | `inputs` | finds and replaces an input in an expression |
 
@@ -18,15 +18,29 @@ mod changes;
 mod inputs;
 mod witnesses;
 
-use crate::guesses::terms::{compare, int};
+use crate::guesses::substitution::renamed;
+use crate::guesses::terms::{ROW, compare, int};
 use cases::witnessed;
 use selvedge_spec::ir::build::{all, any, not};
-use selvedge_spec::ir::{CLOCK_END, Command, Comparison, Expr, Fairness, Path, System, Time};
+use selvedge_spec::ir::{Binder, CLOCK_END, Command, Comparison, EntityId, Expr, Fairness, Path, Root, System, Time};
 use std::collections::BTreeSet;
 
-/// A condition on `self` under which a command is enabled, once its deadlines have passed.
+/// The rows that a condition may read. A proof can use it only if it sees every step that changes one of them.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Sight {
+    OwnRow,
+    AllRows,
+}
+
+impl Sight {
+    fn covers(self, condition: &Expr) -> bool {
+        self == Self::AllRows || !condition.relates_rows()
+    }
+}
+
+/// A condition on a row under which a command is enabled, once its deadlines have passed.
 pub struct Enabling {
-    /// A condition in which `now` stands for an instant later than every deadline.
+    /// A condition that reads the row as its first variable. Its `now` stands for an instant later than every deadline.
     pub condition: Expr,
     /// The values that the condition compares with `now`. Time is sure to pass them only if no step changes them.
     pub deadlines: BTreeSet<Path>,
@@ -35,20 +49,20 @@ pub struct Enabling {
 }
 
 impl Enabling {
-    /// Returns the condition for an assumption of fairness.
-    pub fn of_assumption(system: &System, fair: &Fairness) -> Self {
+    /// Returns the condition that some command of an assumption of fairness is enabled for a row of an entity.
+    pub fn of_assumption(system: &System, fair: &Fairness, entity: EntityId, sight: Sight) -> Self {
         let mut cases = Vec::new();
         for (id, named) in fair.commands() {
             let command = system.command(id);
             // A witness counts only if the sender is free to choose it. With `from`, an event supplies the inputs, and
             // with `reads`, the sender copies some from the row.
-            if command.from.is_none() && command.reads.is_empty() {
+            if command.entity == entity && command.from.is_none() && command.reads.is_empty() {
                 let outcomes = command.outcome_ids().filter(|outcome| named.is_none_or(|named| named == *outcome));
-                cases.extend(outcomes.flat_map(|outcome| witnessed(system, command, outcome)));
+                cases.extend(outcomes.flat_map(|outcome| witnessed(system, command, outcome, sight)));
             }
         }
 
-        let condition = any(cases);
+        let condition = on_first_variable(&any(cases));
         let mut deadlines = BTreeSet::new();
         condition.visit(&mut |part| {
             if matches!(part, Expr::Compare(..)) && part.reads_clock() {
@@ -79,8 +93,13 @@ impl Enabling {
         let mut deadlines = BTreeSet::new();
         due.instant.visit_paths(&mut |path| _ = deadlines.insert(path.clone()));
         let too_late = all([due.condition.clone(), compare(Comparison::Gt, &due.instant, &int(CLOCK_END))]);
-        Some(Self { condition: due.condition.clone(), deadlines, too_late: Some(too_late) })
+        Some(Self { condition: on_first_variable(&due.condition), deadlines, too_late: Some(too_late) })
     }
+}
+
+/// Turns a condition on `self` into one on the first variable, as in `all x in E: ...`.
+fn on_first_variable(condition: &Expr) -> Expr {
+    renamed(&Binder::Row(0).expr(condition), &Root::Row, &ROW)
 }
 
 /// Replaces `now` by the last instant of the clock.

@@ -7,7 +7,9 @@
 use super::inputs::{input_of, reads_input, searched_list};
 use crate::guesses::terms::{add_new, column, compare, int};
 use selvedge_spec::ir::build::{all, any, compute};
-use selvedge_spec::ir::{Arithmetic, Command, Comparison, Expr, Path, Root, Slot, Step, System, Type};
+use selvedge_spec::ir::{
+    Arithmetic, Command, Comparison, Expr, Literal, Path, Root, Slot, Step, System, Type, TypeKind,
+};
 use selvedge_spec::places::{ValueSort, sort_of};
 use std::collections::BTreeSet;
 
@@ -35,8 +37,8 @@ impl<'s> CommandInput<'s> {
         let operands = self.compared_operands(guards_and_changes);
         let is_string = *self.system.underlying_type(self.ty()) == Type::String;
         match sort_of(self.system, self.ty()) {
-            // These values are numbered from 0, and all of them are tried.
-            (ValueSort::Bool | ValueSort::Enum, (low, high)) => (low..=high).filter_map(constant).collect(),
+            (ValueSort::Bool, _) => [false, true].map(|value| Expr::Literal(Literal::Bool(value))).into(),
+            (ValueSort::Enum, _) => self.variants(),
             (ValueSort::Int, range) => {
                 // `input.n + self.used <= self.limit` needs the witness `self.limit - self.used`.
                 let offsets = if self.is_computed_with_in(guards) { &operands[..] } else { &[] };
@@ -48,6 +50,15 @@ impl<'s> CommandInput<'s> {
         }
     }
 
+    /// Lists all values of an input that is an enum.
+    fn variants(self) -> Vec<Expr> {
+        let ty = self.system.underlying_type(self.ty());
+        let (Type::Named(id), Some(TypeKind::Enum(variants))) = (ty, self.system.underlying_kind(ty)) else {
+            return Vec::new();
+        };
+        (0..variants.len()).map(|index| Expr::Literal(Literal::Variant(*id, index))).collect()
+    }
+
     /// Lists the expressions over the row with which a condition compares the input.
     fn compared_operands(self, condition: &Expr) -> Vec<Expr> {
         let mut operands = Vec::new();
@@ -56,7 +67,8 @@ impl<'s> CommandInput<'s> {
                 collect_operands(part, &mut operands);
             }
         });
-        operands.retain(|operand| is_always_present(self.system, self.command, operand));
+        // A count would lose its variable if it replaced the input inside a quantifier.
+        operands.retain(|operand| !operand.relates_rows() && is_always_present(self.system, self.command, operand));
         operands
     }
 

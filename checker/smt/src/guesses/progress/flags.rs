@@ -4,9 +4,10 @@
 //! choice can only lose a proof. The declaration reads the row as `self`, which is `Root::Row`. The results read it as
 //! the variable of a quantifier, which is `ROW`.
 
-use crate::guesses::terms::{ROW, add_new, column, compare};
+use crate::guesses::terms::{ROW, add_new, column, compare, conjunction};
 use selvedge_spec::ir::{
-    Arithmetic, Assignment, Comparison, EntityId, Expr, FieldId, Path, Root, Slot, Step, System, ValueExpr, add_fields,
+    Arithmetic, Assignment, Comparison, Entity, EntityId, Expr, FieldId, Path, Presence, Root, Slot, Step, System,
+    ValueExpr, add_fields,
 };
 use selvedge_spec::places::{ValueSort, sort_of};
 use std::collections::BTreeSet;
@@ -34,7 +35,9 @@ pub fn flags(system: &System, entity: EntityId, read: &BTreeSet<FieldId>, condit
         let declared = system.entity(entity).field(*field);
         let path = column(ROW, Slot::Field(*field));
         if declared.optional {
-            candidates.push(FlagCandidate::of_condition(Expr::Is(path, true)));
+            // The data of a state divides no state.
+            let value_count = if state_decides_presence(system.entity(entity), *field) { 1 } else { 2 };
+            candidates.push(FlagCandidate { flag: Expr::Is(path, true), value_count });
         } else if let (ValueSort::Bool | ValueSort::Enum, (low, high)) = sort_of(system, &declared.ty) {
             candidates.push(FlagCandidate { flag: Expr::Path(path), value_count: high - low + 1 });
         }
@@ -52,7 +55,11 @@ pub fn flags(system: &System, entity: EntityId, read: &BTreeSet<FieldId>, condit
     flags
 }
 
-/// Lists comparisons of the numbers of a row, without those that lack a value in some row:
+fn state_decides_presence(entity: &Entity, field: FieldId) -> bool {
+    entity.facts.iter().flatten().all(|facts| facts.fields[field.0].presence != Presence::Either)
+}
+
+/// Lists comparisons of the numbers of a row. Each is false in a row that lacks one of its numbers. They are:
 ///
 /// 1. those in the guards and in the goal,
 /// 2. for each computed assignment, that its field has that value already,
@@ -70,14 +77,24 @@ pub fn row_comparisons(system: &System, entity: EntityId, goal: Option<&Expr>) -
     for order in declared.iter().filter_map(order_of_sides) {
         add_new(&mut orders, order);
     }
-    comparisons.iter().chain(&orders).map(|comparison| with_root(comparison, ROW)).collect()
+    comparisons.iter().chain(&orders).map(|it| if_present(system.entity(entity), with_root(it, ROW))).collect()
+}
+
+/// Puts a test before a comparison for each optional field that it reads.
+fn if_present(entity: &Entity, comparison: Expr) -> Expr {
+    let mut read = BTreeSet::new();
+    add_fields(&comparison, &ROW, &mut read);
+    read.retain(|field| entity.field(*field).optional);
+
+    let tests = read.into_iter().map(|field| Expr::Is(column(ROW, Slot::Field(field)), true));
+    conjunction(tests.chain([comparison]).collect())
 }
 
 /// Lists the comparisons of the first two kinds of [`row_comparisons`], with repeats. They read the row as `self`.
 fn comparisons_on_self(system: &System, entity: EntityId, goal: Option<&Expr>) -> Vec<Expr> {
     let outcomes = || system.commands_on(entity).flat_map(|(_, command)| &command.outcomes);
     let guards = outcomes().filter_map(|outcome| outcome.guard.clone());
-    let goal = goal.map(|goal| with_root(goal, Root::Row));
+    let goal = goal.filter(|goal| !goal.relates_rows()).map(|goal| with_root(goal, Root::Row));
     let assignments = outcomes().flat_map(|outcome| &outcome.sets).filter_map(unchanged_by);
 
     let mut comparisons = Vec::new();
@@ -91,18 +108,17 @@ fn comparisons_on_self(system: &System, entity: EntityId, goal: Option<&Expr>) -
     comparisons
 }
 
-/// Returns true if an expression only computes with constants and required integers of `self`, and divides only by
-/// constants. It then has a value in every row.
+/// Returns true if an expression only computes with constants and integers of `self`, and divides only by
+/// constants. It then has a value in every row that has these integers.
 fn is_total_arithmetic(system: &System, entity: EntityId, expr: &Expr) -> bool {
-    let is_required_integer = |path: &Path| match (&path.root, &path.steps[..]) {
+    let is_own_integer = |path: &Path| match (&path.root, &path.steps[..]) {
         (Root::Row, [Step::Slot(Slot::Field(field))]) => {
-            let declared = system.entity(entity).field(*field);
-            !declared.optional && sort_of(system, &declared.ty).0 == ValueSort::Int
+            sort_of(system, &system.entity(entity).field(*field).ty).0 == ValueSort::Int
         }
         _ => false,
     };
     let is_allowed = |part: &Expr| match part {
-        Expr::Path(path) => is_required_integer(path),
+        Expr::Path(path) => is_own_integer(path),
         Expr::Arithmetic(Arithmetic::Div | Arithmetic::Rem, _, divisor) => matches!(**divisor, Expr::Literal(_)),
         Expr::Compare(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Literal(_) => true,
         _ => false,
