@@ -76,6 +76,7 @@ fn the_page_names_code_and_pairs_that_exist() {
     let own: Vec<&str> = own.chain(pairs(&migrations).skip(1).map(|(title, _)| title)).collect();
     let unbounded: Vec<&str> = pairs(include_str!("../unbounded/pairs.txt"))
         .chain(pairs(include_str!("../unbounded/laws.txt")))
+        .chain(pairs(include_str!("../progress/across_rows.txt")))
         .map(|(title, _)| title)
         .collect();
     let mut named = Vec::new();

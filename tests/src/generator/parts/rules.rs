@@ -62,6 +62,8 @@ fn restate_commands(draft: &mut Draft) {
 
 fn add_liveness(draft: &mut Draft) {
     let has_make = draft.outline.commands.iter().any(|command| command.name == "Make");
+    let has_rooms = draft.outline.commands.iter().any(|command| command.name == "Build");
+    let waits_for_others = draft.has(Construct::RelatedRows);
     let acts_unasked =
         draft.outline.commands.iter().any(|it| matches!(it.sender, Sender::Timer(_) | Sender::Message(_)));
 
@@ -75,6 +77,14 @@ fn add_liveness(draft: &mut Draft) {
     }
     grammar.add("goal", &["!(x in S1)", "!(x in S1)", "x in <states>", "(!(x in S1) || <row:x>)"]);
     grammar.add("run", &["all x in Lamp: x in S1 leads to <goal>", "all x in Lamp: x in S0 leads to x in S1"]);
+
+    if waits_for_others {
+        grammar.add("goal", &["(!(x in S1) || (all y in Lamp: y in <states>))"]);
+        if has_rooms {
+            grammar.add("fair", &[" under fair Go, fair Build"]);
+            grammar.add("run", &["all r in Room: r in S0 leads to r in S1 || (all x in Lamp: x in <states>)"]);
+        }
+    }
 
     if draft.has(Construct::AdvancedLiveness) {
         let grammar = &mut draft.grammar;

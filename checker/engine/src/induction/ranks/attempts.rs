@@ -8,6 +8,7 @@
 //! | fourth | all rows | all in worlds that satisfy the proved claims | the small fields |
 //! | fifth | the same | the same | also the comparisons in the guards |
 
+use super::dead_ends::DeadEnds;
 use super::deadlines::early_rows;
 use super::elimination::{Elimination, Findings, Rank, RowArguments, StuckComponent};
 use super::fairness::Assumption;
@@ -28,6 +29,13 @@ pub(super) enum Attempt {
     Proved(Rank),
     /// No argument applies to these components. There are none if the solver gave up.
     Failed(Vec<StuckComponent>),
+}
+
+impl Attempt {
+    /// Returns this result, or that of an earlier attempt if the solver has given up.
+    pub(super) fn or(self, earlier: Self) -> Self {
+        if matches!(&self, Self::Failed(stuck) if stuck.is_empty()) { earlier } else { self }
+    }
 }
 
 /// The flags by which an attempt divides the rows of a state.
@@ -54,6 +62,8 @@ pub(super) struct Attempts<'q, 'a> {
     pub(super) questions: &'q mut RowQuestions<'a>,
     /// The names of the measures that the proof file has for the rule.
     pub(super) kept_rank: &'q [String],
+    /// `None` if only the waiting row is in sight.
+    pub(super) dead_ends: Option<&'q mut DeadEnds<'a>>,
 }
 
 impl<'a> Attempts<'_, 'a> {
@@ -136,7 +146,9 @@ impl<'a> Attempts<'_, 'a> {
         let can_refine = knowledge.rows.keys().any(has_comparisons);
 
         match self.attempt(knowledge, Flags::SmallFields)? {
-            Attempt::Failed(_) if can_refine => self.attempt(knowledge, Flags::WithComparisons),
+            coarse @ Attempt::Failed(_) if can_refine => {
+                Ok(self.attempt(knowledge, Flags::WithComparisons)?.or(coarse))
+            }
             attempt => Ok(attempt),
         }
     }
@@ -158,7 +170,8 @@ impl<'a> Attempts<'_, 'a> {
 
         let own = ProofRow::waiting(rule.entity);
         let waiting = waiting_rows(rule, self.questions, reachable, flags[&own].clone(), &rows[&own].assumptions)?;
-        Elimination { rule, questions: self.questions, rows, flags, sets }.run(&waiting, reachable)
+        let dead_ends = self.dead_ends.as_deref_mut();
+        Elimination { rule, questions: self.questions, rows, flags, sets, dead_ends }.run(&waiting, reachable)
     }
 
     fn flags(&self, row: ProofRow, kind: Flags) -> Vec<Expr> {

@@ -4,6 +4,7 @@
 //! which leaves no step of `tick`. By fairness, `tick` is then disabled. But every waiting row enables it.
 
 use super::components::components;
+use super::dead_ends::DeadEnds;
 use super::fairness::{Assumption, Source};
 use super::formulas::{ProofRow, Role};
 use super::measures::MeasureSearch;
@@ -63,6 +64,15 @@ pub(super) struct Findings {
     pub(super) stuck: Vec<StuckComponent>,
 }
 
+/// What the arguments make of a component.
+enum Move<'p> {
+    /// A later suffix has this fact.
+    Add(Fact<'p>),
+    /// No world of the remainder can be reached.
+    Exclude,
+    GiveUp,
+}
+
 pub(super) struct Elimination<'p, 'a> {
     pub(super) rule: RowLiveness<'a>,
     pub(super) questions: &'p mut RowQuestions<'a>,
@@ -70,6 +80,7 @@ pub(super) struct Elimination<'p, 'a> {
     pub(super) rows: &'p BTreeMap<ProofRow, RowArguments>,
     pub(super) flags: &'p BTreeMap<ProofRow, Vec<Expr>>,
     pub(super) sets: &'p [RowSet],
+    pub(super) dead_ends: Option<&'p mut DeadEnds<'a>>,
 }
 
 impl<'p> Elimination<'p, '_> {
@@ -101,43 +112,49 @@ impl<'p> Elimination<'p, '_> {
                 continue;
             }
 
-            if let Some(fact) = self.further_fact(regions.row, &suffix, &remainder, &mut findings.rank)? {
-                self.eliminate(regions, &component, &suffix.with(fact), findings)?;
-            } else {
-                findings.stuck.push(StuckComponent {
+            match self.next_move(regions, &component, &suffix, &remainder, &mut findings.rank)? {
+                Move::Add(fact) => self.eliminate(regions, &component, &suffix.with(fact), findings)?,
+                Move::Exclude => {}
+                Move::GiveUp => findings.stuck.push(StuckComponent {
                     rows: all([regions.condition_of(&component), not(self.rule.goal.clone())]),
-                    dead_end: all([regions.facts_of(&component)].into_iter().chain(suffix.conditions())),
-                });
+                    dead_end: dead_end(regions, &component, &suffix),
+                }),
             }
         }
         Ok(())
     }
 
-    /// Applies the first argument that gives a new fact, and notes in the rank what it has used. `subject` is the row
-    /// whose components are being examined.
-    fn further_fact(
+    /// Tries the arguments on a component, the cheapest first, and notes in the rank what it has used.
+    fn next_move(
         &mut self,
-        subject: ProofRow,
+        regions: &Regions<'_>,
+        component: &[Node],
         suffix: &Suffix<'p>,
         remainder: &Remainder,
         rank: &mut Rank,
-    ) -> Result<Option<Fact<'p>>, Abort> {
+    ) -> Result<Move<'p>, Abort> {
         if let Some(fact) = self.apply_fairness(suffix, remainder, rank)? {
-            return Ok(Some(fact));
+            return Ok(Move::Add(fact));
         }
         if let Some(fact) = self.apply_measure(suffix, remainder, rank)? {
-            return Ok(Some(fact));
+            return Ok(Move::Add(fact));
+        }
+        // The arguments about a set use the helper for any row, which it no longer is once it has been chosen.
+        if regions.row.role == Role::Helper {
+            return Ok(Move::GiveUp);
         }
 
-        // The arguments about a set use the helper for any row, which it no longer is once it has been chosen.
-        if subject.role == Role::Waiting {
-            for set in self.sets.iter().filter(|set| !suffix.has(Fact::Empty(set))) {
-                if let Some(fact) = self.apply_set(set, suffix, remainder, rank)? {
-                    return Ok(Some(fact));
-                }
+        if let Some(dead_ends) = &mut self.dead_ends
+            && dead_ends.is_excluded(self.rule.entity, &dead_end(regions, component, suffix))?
+        {
+            return Ok(Move::Exclude);
+        }
+        for set in self.sets.iter().filter(|set| !suffix.has(Fact::Empty(set))) {
+            if let Some(fact) = self.apply_set(set, suffix, remainder, rank)? {
+                return Ok(Move::Add(fact));
             }
         }
-        Ok(None)
+        Ok(Move::GiveUp)
     }
 
     /// Applies an assumption of fairness, or a proved rule.
@@ -212,4 +229,9 @@ impl<'p> Elimination<'p, '_> {
         }
         Ok(Some(Fact::Empty(set)))
     }
+}
+
+/// Returns a condition that the waiting row satisfies in each world of a suffix within a component.
+fn dead_end(regions: &Regions<'_>, component: &[Node], suffix: &Suffix<'_>) -> Expr {
+    all([regions.facts_of(component)].into_iter().chain(suffix.conditions()))
 }

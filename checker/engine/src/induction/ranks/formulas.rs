@@ -125,9 +125,11 @@ impl<'a> RowFormulas<'a> {
             steps.insert(ProofRow { role: Role::Addressed, entity }, script.addressed_row_in(&step, entity));
         }
 
-        // The step may read any time, which has nothing to do with the `now` of a claim.
-        let timeless = proved.iter().filter(|claim| claim.condition().is_none_or(|it| !it.reads_clock()));
-        Some(Self::new(script, waiting, steps, Some(timeless.cloned().collect())))
+        // The step may read any time, which has nothing to do with the `now` of a claim. Costly claims serve only to
+        // exclude dead ends.
+        let is_usable =
+            |claim: &&InductiveClaim<'a>| !claim.is_costly() && claim.condition().is_none_or(|it| !it.reads_clock());
+        Some(Self::new(script, waiting, steps, Some(proved.iter().filter(is_usable).cloned().collect())))
     }
 
     fn new(

@@ -37,7 +37,7 @@
 //!
 //! A proof has one of two *sights*. With its own row in sight, it ignores the steps that leave the waiting row as it
 //! is, and uses only fairness and measures. That is far cheaper, and is tried first. With all rows in sight, it
-//! considers every step, and assumes every proved invariant.
+//! considers every step, and assumes the proved invariants about other rows.
 //!
 //! *Formulas* are SMT-LIB text, and a function that "states" something returns one. A formula may be true of more than
 //! it states, so it must not be negated. Then the answer "impossible" is a proof, and an example is only a hint.
@@ -47,20 +47,25 @@
 //! | `attempts` | tries the proof with ever more knowledge |
 //! | `elimination`, `suffix`, `components` | applies the arguments until no world remains |
 //! | `fairness`, `deadlines`, `measures`, `other_rows` | the arguments |
+//! | `dead_ends` | asks whether the invariants exclude what remains |
 //! | `regions`, `waiting` | find a set that has all reachable rows, and one that has all waiting rows |
 //! | `formulas`, `questions` | talk to the solver about one step |
+//! | `observed`, `result` | what the runs suggest, and what a search yields |
 //! | `traps` | helps the search for hangs, if there is no proof |
 
 mod attempts;
 mod components;
+mod dead_ends;
 mod deadlines;
 mod elimination;
 mod fairness;
 mod formulas;
 mod measures;
+mod observed;
 mod other_rows;
 mod questions;
 mod regions;
+mod result;
 mod suffix;
 mod traps;
 mod waiting;
@@ -73,19 +78,17 @@ use crate::rules::RuleId;
 use crate::rules::row_liveness::RowLiveness;
 use crate::runs::RandomRuns;
 use attempts::{Attempt, Attempts};
-use elimination::{Rank, StuckComponent};
+use dead_ends::DeadEnds;
+use elimination::StuckComponent;
 use formulas::RowFormulas;
+use observed::{guess_facts, observed_rows, waits_for_others};
 use questions::RowQuestions;
+use result::{Failure, RankSearch, grounds, lemma_for, reason};
 use selvedge_smt::guesses::flow::ValueFlow;
-use selvedge_smt::guesses::progress::facts;
-use selvedge_spec::interpret::{Row, Scope, World, due_at, has_transactions};
-use selvedge_spec::ir::build::{any, not};
-use selvedge_spec::ir::{CommandId, EntityId, Expr, System};
+use selvedge_spec::interpret::has_transactions;
+use selvedge_spec::ir::{EntityId, Expr, System};
 use std::collections::{BTreeMap, BTreeSet};
 use traps::TrapSolver;
-
-/// The maximum number of observed rows of each state that refute guesses before the solver is asked.
-const MAX_OBSERVED: usize = 200;
 
 /// The attempts that a search for a rank may make.
 #[derive(Clone, Copy, PartialEq)]
@@ -93,37 +96,6 @@ pub(super) enum RankEffort {
     /// Only the first attempt.
     Brief,
     Full,
-}
-
-/// The result of the search for a rank.
-enum RankSearch {
-    Proved {
-        rank: Rank,
-        certificate: String,
-    },
-    /// A hang was found on the way, and is recorded in the evidence.
-    Refuted,
-    /// The method does not cover the rule.
-    Declined,
-    Failed(Failure),
-}
-
-/// What failed attempts have found out.
-#[derive(Default)]
-struct Failure {
-    /// The components to which no argument applies. There are none if the solver gave up, or was not asked.
-    stuck: Vec<StuckComponent>,
-    /// A command that is of no use, because a deadline of it may lie beyond the end of the clock.
-    too_late: Option<CommandId>,
-}
-
-impl RankSearch {
-    fn after(attempt: Attempt, rule: RowLiveness<'_>, questions: &RowQuestions<'_>) -> Self {
-        match attempt {
-            Attempt::Proved(rank) => Self::Proved { rank, certificate: questions.certificate(rule.name()) },
-            Attempt::Failed(stuck) => Self::Failed(Failure { stuck, too_late: questions.too_late.first().copied() }),
-        }
-    }
 }
 
 /// The search for ranks, at work on the evidence of a check.
@@ -231,12 +203,12 @@ impl<'e, 'a> Ranks<'e, 'a> {
             return Ok(RankSearch::after(Attempt::Failed(Vec::new()), rule, questions));
         }
 
-        let observed = self.observed_rows(rule);
-        let guesses = self.guess_facts(rule, &observed);
+        let observed = observed_rows(self.runs.evidence, rule);
+        let guesses = guess_facts(self.setting, rule, &observed);
         // The first rows are the base case of the facts. The observed ones only save questions.
         let first_rows = self.setting.first.iter().flat_map(|world| world.rows(rule.entity));
         let known_rows: Vec<_> = first_rows.chain(observed.into_iter().flatten()).collect();
-        let last = self.attempts(rule, questions).with_facts(&guesses, &known_rows)?;
+        let last = self.attempts(rule, questions).with_facts(&guesses, &known_rows)?.or(first);
 
         if let Attempt::Failed(stuck) = &last
             && self.finds_hang_among(rule, questions, stuck, &guesses)?
@@ -256,21 +228,27 @@ impl<'e, 'a> Ranks<'e, 'a> {
         };
 
         let mut questions = RowQuestions::new(self.setting, formulas)?;
-        let flow = ValueFlow::new(self.setting.places);
-        let attempt = self.attempts(rule, &mut questions).with_other_rows(&flow, usable_rules)?;
+        let mut dead_ends = DeadEnds::new(self.setting, self.proved.to_vec())?;
+        let attempts = Attempts { dead_ends: Some(&mut dead_ends), ..self.attempts(rule, &mut questions) };
+        let attempt = attempts.with_other_rows(&ValueFlow::new(self.setting.places), usable_rules)?;
         questions.check()?;
-        Ok(RankSearch::after(attempt, rule, &questions))
+
+        let mut search = RankSearch::after(attempt, rule, &questions);
+        if let RankSearch::Proved { certificate, .. } = &mut search {
+            *certificate += &dead_ends.certificate;
+        }
+        Ok(search)
     }
 
     fn attempts<'q>(&'q self, rule: RowLiveness<'a>, questions: &'q mut RowQuestions<'a>) -> Attempts<'q, 'a> {
-        Attempts { rule, questions, kept_rank: self.runs.evidence.kept.rank(rule.index) }
+        Attempts { rule, questions, kept_rank: self.runs.evidence.kept.rank(rule.index), dead_ends: None }
     }
 
     /// Returns true if a row that nothing of its own frees has been observed. The attempts could then only guide a search
     /// for a hang, but that follows a single row. It is impossible if, say, a fair command touches a second one.
     fn is_futile_with_own_row(&self, rule: RowLiveness<'a>) -> bool {
         !self.runs.can_seek_hang(rule)
-            && self.observed_rows(rule).into_iter().flatten().any(|row| waits_for_others(rule, row))
+            && observed_rows(self.runs.evidence, rule).into_iter().flatten().any(|row| waits_for_others(rule, row))
     }
 
     /// Seeks a hang, starting from paths to the rows of some components. Returns true if it has recorded one.
@@ -293,25 +271,6 @@ impl<'e, 'a> Ranks<'e, 'a> {
         }
         self.runs.seek_hang(rule, Some(&mut TrapSolver::new(rule, questions, guesses)), &suspects);
         Ok(!self.runs.evidence.is_open_liveness(rule.index))
-    }
-
-    /// Lists, for each state, some different rows of the runs.
-    fn observed_rows(&self, rule: RowLiveness<'a>) -> Vec<Vec<&Row>> {
-        let mut by_state: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-        for row in self.runs.evidence.seen_worlds.iter().flat_map(|(world, _)| world.rows(rule.entity)) {
-            by_state.entry(row.state).or_default().insert(row);
-        }
-        let spread = |rows: BTreeSet<_>| rows.iter().copied().step_by(rows.len().div_ceil(MAX_OBSERVED)).collect();
-        by_state.into_values().map(spread).collect()
-    }
-
-    /// Guesses conditions on a row, from templates and from the observed rows of each state.
-    fn guess_facts(&self, rule: RowLiveness<'a>, observed: &[Vec<&Row>]) -> Vec<Expr> {
-        let system = self.setting.system_with_logs;
-        let world = &World::empty(system);
-        let scope_of = |row| Scope::world(system, world).with_bound_row(rule.entity, row);
-        let states: Vec<_> = observed.iter().map(|rows| rows.iter().copied().map(scope_of).collect()).collect();
-        facts(&ValueFlow::new(self.setting.places), rule.entity, &rule.read_fields(), &states)
     }
 
     /// Adds the result of a search to the evidence.
@@ -337,59 +296,10 @@ fn has_rank(evidence: &Evidence<'_>, rule: usize) -> bool {
     evidence.rules[RuleId::declared(rule).0].rank.is_some()
 }
 
-/// Returns the claim that no row is in a dead end at which a search has failed.
-fn lemma_for(rule: RowLiveness<'_>, search: &RankSearch) -> Option<Expr> {
-    let RankSearch::Failed(Failure { stuck, .. }) = search else { return None };
-    let body = not(any(stuck.iter().map(|component| component.dead_end.clone())));
-
-    // In a condition of enabling, `now` is later than every deadline. An invariant cannot say that.
-    if stuck.is_empty() || body.reads_clock() {
-        return None;
-    }
-    Some(Expr::Quantified { all: true, entity: rule.entity, body: body.into() })
-}
-
-fn grounds(system: &System, rank: &Rank) -> Vec<String> {
-    let measures: String = rank.measures.iter().map(|measure| format!(", `{measure}`")).collect();
-    let mut grounds = vec![format!(
-        "Z3 proved it by a rank that no command raises while the rule waits, and that a fair command lowers: the state{measures}"
-    )];
-    grounds.extend(
-        rank.helpers.iter().map(|it| format!("it needs the progress of other rows of `{}`", system.entity(*it).name)),
-    );
-    grounds.extend(rank.rules.iter().map(|it| format!("it needs the rule `{}`", system.rules[*it].name)));
-    grounds
-}
-
-fn reason(system: &System, failure: &Failure) -> String {
-    match failure.too_late {
-        Some(command) => format!(
-            "a deadline of `{}` may lie after the year 4000, and so never pass: limit it by a guard or a type",
-            system.command(command).name
-        ),
-        None => "Z3 found no rank that shows progress for every value".to_owned(),
-    }
-}
-
 /// Returns true if a command with `from` can change a row of an entity.
 fn is_changed_by_message(system: &System, entity: EntityId) -> bool {
     system.commands.iter().any(|command| {
         let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
         command.from.is_some() && changes.any(|change| change.entity == entity)
     })
-}
-
-/// Returns true if a row waits without a timer, in a state in which no fair command changes it. Then there is no rank, and
-/// on a large service Z3 needs many seconds to give up.
-fn waits_for_others(rule: RowLiveness<'_>, row: &Row) -> bool {
-    let system = rule.system;
-    // A timer that cannot be evaluated counts as set.
-    let has_timer = rule.timers().any(|id| matches!(due_at(system, id, row), Ok(Some(_)) | Err(_)));
-    let has_fair_step = rule.fair_commands().into_iter().map(|id| system.command(id)).any(|command| {
-        command.answers.at(Some(row.state)).iter().any(|outcome| command.outcome(*outcome).changes_rows())
-    });
-
-    // The past of the row is unknown, so it counts as waiting only if it satisfies the premise itself.
-    let has_waited = false;
-    !has_timer && !has_fair_step && rule.waits(&World::empty(system), row, has_waited)
 }

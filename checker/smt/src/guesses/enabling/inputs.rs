@@ -3,9 +3,9 @@
 //! Throughout, `index` is the position of that input in its command. `all([])` is true, and `any([])` is false.
 
 use crate::guesses::substitution::with_roots;
-use crate::guesses::terms::{element, over, sought_element};
+use crate::guesses::terms::{element, over};
 use selvedge_spec::ir::build::{all, any};
-use selvedge_spec::ir::{Expr, ListQuery, Path, Root, Step};
+use selvedge_spec::ir::{Comparison, Elements, Expr, ListQuery, Path, Root, Step};
 
 /// Returns the position of the input at which a path begins.
 pub(super) fn input_of(path: &Path) -> Option<usize> {
@@ -27,10 +27,23 @@ pub(super) fn reads_input(expr: &Expr, index: usize) -> bool {
     is_read
 }
 
-/// Returns the list of `input in list`, or of `first x in list: x == input`.
+/// Returns the list of `input in list`, or of `first x in list: x == input`. A record is compared field by field.
 pub(super) fn searched_list(condition: &Expr, index: usize) -> Option<&Path> {
-    let (list, Expr::Path(value)) = sought_element(condition)? else { return None };
-    if is_whole_input(value, index) { Some(list) } else { None }
+    let Expr::Elements(elements) = condition else { return None };
+    let Elements { query: ListQuery::Some | ListQuery::First, list, condition } = &**elements else { return None };
+
+    let seeks_input =
+        reads_input(condition, index) && is_reflexive(&with_input(condition, index, &Expr::Path(element(0))));
+    if seeks_input { Some(list) } else { None }
+}
+
+/// Returns true for `a == a`, and for a conjunction of such equations.
+fn is_reflexive(condition: &Expr) -> bool {
+    match condition {
+        Expr::Compare(Comparison::Eq, left, right) => left == right,
+        Expr::All(parts) => !parts.is_empty() && parts.iter().all(is_reflexive),
+        _ => false,
+    }
 }
 
 /// Replaces an input by a value. A path that cannot be replaced stays.
