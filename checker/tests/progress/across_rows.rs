@@ -33,7 +33,8 @@ fn with_gates(items: &str) -> String {
 fn verdict_in_bound(text: &str) -> Verdict {
     let others = ["Motor", "Alarm", "Clock"].into_iter().filter(|name| text.contains(&format!("entity {name}")));
     let others: Vec<_> = others.map(|name| format!("{name}: 1;")).collect();
-    let rows = if others.is_empty() && !text.contains("event") { "Gate: 2; Job: 3;" } else { "Gate: 1; Job: 1;" };
+    let rows =
+        if others.is_empty() && !text.contains("from Knocked") { "Gate: 2; Job: 3;" } else { "Gate: 1; Job: 1;" };
 
     let items = text.strip_suffix('}').expect("a declaration ends so");
     let bounded = format!("{items} bound small {{ {rows} {} }} }}", others.join(" "));

@@ -166,3 +166,21 @@ fn no_number_that_grows_with_the_clock_is_a_rank() {
         assert_eq!(is_proved(&report, "ends"), is_rank, "{values}: {}", shown(&report));
     }
 }
+
+#[test]
+fn a_record_in_a_list_is_an_input_only_if_the_guards_accept_it() {
+    need!(Z3);
+    for (guard, is_true) in [("", true), ("&& input.item.is_paid", false)] {
+        let text = format!(
+            "machine Batch {{ record Item {{ id: u8, is_paid: Bool }} items: List<Item> = []; states initial Open, Draining, final Done;
+                add(id: u8, is_paid: Bool): Open when len(self.items) < 2 => set {{ items = append(self.items, Item {{ id, is_paid }}) }};
+                drain: Open -> Draining;
+                take(item: Item): Draining when input.item in self.items {guard} => set {{ items = remove(self.items, input.item) }};
+                finish: Draining -> Done when len(self.items) == 0;
+                eventually ends under fair Take, fair Finish: self in Draining leads to self in Done; }}"
+        );
+        let plan = ranks_and_hangs(CheckPlan::new());
+        let report = plan.check_interpreted(&declared(&text), &options()).expect("it can be checked");
+        assert_eq!(is_proved(&report, "ends"), is_true, "{}", shown(&report));
+    }
+}

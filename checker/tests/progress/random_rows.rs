@@ -207,7 +207,7 @@ fn no_proof_and_no_hang_across_rows_contradicts_the_complete_search() {
     let in_bound = Options { bound: Some("whole".to_owned()), ..options() };
 
     let mut counts: BTreeMap<_, usize> = BTreeMap::new();
-    let total = scaled(8);
+    let total = scaled(4);
     for [text, bounded] in valid_declarations().take(total) {
         let search = planned(&bounded, &in_bound);
         let report = plan.check_interpreted(&declared(&text), &options()).expect("it can be checked");

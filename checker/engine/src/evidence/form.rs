@@ -99,7 +99,7 @@ impl Evidence<'_> {
                 RuleForm::Progress
             }
             RuleKind::Eventually => {
-                RuleForm::Bounded("a rank needs Z3, and `P leads to Q` about one row with a fair command or a timer")
+                RuleForm::Bounded("a rank needs Z3, and `P leads to Q` about each row with a fair command or a timer")
             }
             RuleKind::Always | RuleKind::Never => RuleForm::Safety,
             RuleKind::Reach | RuleKind::Hazard => RuleForm::Reachability,

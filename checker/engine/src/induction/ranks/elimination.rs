@@ -42,9 +42,9 @@ pub(super) struct Rank {
 }
 
 impl Rank {
-    fn add(&mut self, name: &String) {
-        if !self.measures.contains(name) {
-            self.measures.push(name.clone());
+    fn add(&mut self, name: &str) {
+        if self.measures.iter().all(|known| known != name) {
+            self.measures.push(name.to_owned());
         }
     }
 }

@@ -157,7 +157,8 @@ impl<'e, 'a> Ranks<'e, 'a> {
             decided => return Ok(decided),
         };
         let usable_rules = self.usable_rules(rule);
-        if effort == RankEffort::Brief || has_hidden_worlds || usable_rules.is_empty() && !rule.involves_other_rows() {
+        let may_gain = rule.involves_other_rows() || !usable_rules.is_empty();
+        if effort == RankEffort::Brief || has_hidden_worlds || !may_gain {
             return Ok(RankSearch::Failed(alone));
         }
 
