@@ -66,17 +66,14 @@ const FALSE: [(&str, &str); 5] = [
         "bound one { Guest: 1; } bound three { Guest: 3; }",
     ),
     (
-        "machine Fuse {
-            t: u16?;
-            states initial Run, final Done;
-            arm(t): Run when self.t is none;
-            tick: Run when self.t is some && self.t > 0 => set { t = self.t - 1 };
-            tick: Run -> Done when self.t is some;
-            disarm: Run when self.t is some && self.t == 40000 => clear { t };
-            eventually ends under fair arm, fair tick: self in Done;
+        "context hall {
+            entity Guest { key id: Int; states initial Inside, final Gone; move leave: Inside -> Gone; }
+            command Enter(id: Int) on Guest[id] { came when absent => create; no otherwise => keep; }
+            command Leave(id: Int) on Guest[id] { left when in Inside && count(g in Guest) <= 5000 => move leave; no otherwise => keep; }
+            eventually leaves under fair Leave: all g in Guest: g in Inside leads to g in Gone;
             BOUND
         }",
-        "bound small { Fuse: 1; t: {0, 2}; }",
+        "bound small { Guest: 2; }",
     ),
     (
         "machine Printer {
