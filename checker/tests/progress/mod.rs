@@ -1,5 +1,6 @@
-//! Liveness rules about one row: a rank proves them for every value, and a hang refutes them.
+//! Liveness rules about each row: a rank proves them for every value, and a hang refutes them.
 
+mod across_rows;
 mod beginnings;
 mod counters;
 mod deadlines;
@@ -7,6 +8,7 @@ mod hangs;
 mod kept;
 mod random;
 mod random_hangs;
+mod random_rows;
 
 use crate::plan::{planned, without_solver};
 use crate::unbounded::support::{certificate, confirm, declared, is_proved, pairs, rule, shown};
@@ -16,6 +18,7 @@ use selvedge_engine::{CheckPlan, Options};
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
+use std::sync::LazyLock;
 
 /// The right design and the faulty one with a name in the corpus.
 macro_rules! corpus_pair {
@@ -34,6 +37,15 @@ const REQUEST: [&str; 2] = corpus_pair!("request");
 
 fn options() -> Options {
     Options { threads: Some(1), ..Options::default() }
+}
+
+/// Takes from a plan the methods that could decide a liveness rule in place of a rank or a hang, and the costly ones.
+fn ranks_and_hangs(plan: CheckPlan<'_>) -> CheckPlan<'_> {
+    static OTHERS: LazyLock<[String; 7]> = LazyLock::new(|| {
+        ["arrangements", "derived bounds", "paths", "runs:2", "runs:4", "runs:5", "runs:6"]
+            .map(String::from)
+    });
+    without_methods(plan, &*OTHERS).expect("the methods exist")
 }
 
 /// Returns the name of the only liveness rule.
@@ -154,5 +166,23 @@ fn no_number_that_grows_with_the_clock_is_a_rank() {
         );
         let report = plan.check_interpreted(&declared(&text), &options()).expect("it can be checked");
         assert_eq!(is_proved(&report, "ends"), is_rank, "{values}: {}", shown(&report));
+    }
+}
+
+#[test]
+fn a_record_in_a_list_is_an_input_only_if_the_guards_accept_it() {
+    need!(Z3);
+    for (guard, is_true) in [("", true), ("&& input.item.is_paid", false)] {
+        let text = format!(
+            "machine Batch {{ record Item {{ id: u8, is_paid: Bool }} items: List<Item> = []; states initial Open, Draining, final Done;
+                add(id: u8, is_paid: Bool): Open when len(self.items) < 2 => set {{ items = append(self.items, Item {{ id, is_paid }}) }};
+                drain: Open -> Draining;
+                take(item: Item): Draining when input.item in self.items {guard} => set {{ items = remove(self.items, input.item) }};
+                finish: Draining -> Done when len(self.items) == 0;
+                eventually ends under fair Take, fair Finish: self in Draining leads to self in Done; }}"
+        );
+        let plan = ranks_and_hangs(CheckPlan::new());
+        let report = plan.check_interpreted(&declared(&text), &options()).expect("it can be checked");
+        assert_eq!(is_proved(&report, "ends"), is_true, "{}", shown(&report));
     }
 }

@@ -191,7 +191,7 @@ impl<'e, 'a> Goals<'e, 'a> {
 
     /// Lists the open liveness rules whose premise no run of this attempt has reached.
     pub(super) fn liveness_without_premise(self) -> Vec<RowLiveness<'a>> {
-        let mut rules = self.evidence.open().row_liveness();
+        let mut rules = self.evidence.open().leads_to();
         rules.retain(|rule| !self.evidence.runs_to_premises.contains_key(&rule.index));
         rules
     }

@@ -90,7 +90,7 @@ fn failure_of(evidence: &Evidence<'_>, lemma: &KeptInvariant) -> String {
 /// Such a proof is a *rank*: some numbers of a row, its *measures*, that fall while the row waits.
 fn has_rank_failed(evidence: &Evidence<'_>, rule: RuleId, kept_measures: &[String]) -> bool {
     match evidence.ledger.proof(rule) {
-        Some(Proof::Rank(needed)) => needed.iter().any(|measure| !kept_measures.contains(measure)),
+        Some(Proof::Rank(needed)) => needed.measures.iter().any(|measure| !kept_measures.contains(measure)),
         Some(_) => false,
         None => evidence.ledger[rule].gaps().rank.is_some(),
     }

@@ -72,7 +72,7 @@ pub(crate) fn entries_to_keep(evidence: &mut Evidence<'_>) -> Vec<String> {
     for (index, rule) in evidence.setting.declared_system.rules.iter().enumerate() {
         if let Some(Proof::Rank(rank)) = evidence.ledger.proof(RuleId::declared(index)) {
             // Each rank begins with the row's state, so `rank` has only the numbers that follow it.
-            let measures: String = rank.iter().map(|measure| format!(", {measure}")).collect();
+            let measures: String = rank.measures.iter().map(|measure| format!(", {measure}")).collect();
             entries.push(format!("rank {}: state{measures};", rule.name));
         }
     }

@@ -74,9 +74,14 @@ impl<'e, 'a> OpenRules<'e, 'a> {
         self.liveness().next().is_some()
     }
 
-    /// Lists the open liveness rules that are about one row.
+    /// Lists the open rules of the form `all x in E: P leads to Q`.
+    pub(crate) fn leads_to(self) -> Vec<RowLiveness<'a>> {
+        self.liveness().filter_map(|index| RowLiveness::of_leads_to(self.setting.declared_system, index)).collect()
+    }
+
+    /// Lists those of them whose conditions read only the row.
     pub(crate) fn row_liveness(self) -> Vec<RowLiveness<'a>> {
-        self.liveness().filter_map(|index| RowLiveness::of(self.setting.declared_system, index)).collect()
+        self.leads_to().into_iter().filter(|rule| !rule.reads_other_rows()).collect()
     }
 
     /// Returns true if an entity is `resettable` without `within`, and that is open.

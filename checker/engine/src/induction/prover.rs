@@ -3,7 +3,7 @@
 
 use super::claims::InductiveClaim;
 use super::explanations::explain_failures;
-use super::inference::{Guesses, Inference};
+use super::inference::{Guesses, Inference, prove_lemma};
 use super::paths::{PathFinder, PathTarget};
 use super::proof::Houdini;
 use super::ranks::{RankEffort, Ranks};
@@ -11,6 +11,9 @@ use super::solver::SolverError;
 use super::stages::{InductionStage, InductionState};
 use crate::evidence::Evidence;
 use crate::runs::RandomRuns;
+
+/// The maximum number of times that a search for ranks proves the lemmas for which it asks.
+const MAX_LEMMA_ROUNDS: usize = 2;
 
 /// The solver's work in one attempt.
 #[derive(Default)]
@@ -87,8 +90,9 @@ impl<'a> Prover<'a> {
         });
     }
 
-    /// Proves the open liveness rules from the proved claims, or seeks their hangs.
-    pub(crate) fn seek_ranks(&mut self, runs: &mut RandomRuns<'_, 'a>, effort: RankEffort) {
+    /// Proves the open liveness rules from the proved claims, or seeks their hangs. It tries again, in full, after
+    /// proving the lemmas for which the ranks ask.
+    pub(crate) fn seek_ranks(&mut self, runs: &mut RandomRuns<'_, 'a>, mut effort: RankEffort) {
         self.resume(runs.evidence);
         let (evidence, corpus) = runs.parts();
         self.carry_out(Task::Ranks, evidence, |stage, evidence| {
@@ -96,7 +100,20 @@ impl<'a> Prover<'a> {
                 return Ok(());
             }
             let state = stage.finished(evidence)?;
-            Ranks::new(RandomRuns::new(evidence, corpus), &state.proved).decide(effort)
+            for round in 0..=MAX_LEMMA_ROUNDS {
+                let known = state.proved.len();
+                let lemmas = Ranks::new(RandomRuns::new(evidence, corpus), &state.proved).decide(effort)?;
+                if lemmas.is_empty() || round == MAX_LEMMA_ROUNDS {
+                    break;
+                }
+
+                lemmas.into_iter().try_for_each(|lemma| prove_lemma(&mut Inference::new(evidence, state), lemma))?;
+                if effort == RankEffort::Full && state.proved.len() == known {
+                    break;
+                }
+                effort = RankEffort::Full;
+            }
+            Ok(())
         });
     }
 

@@ -52,6 +52,8 @@ pub(crate) use gaps::{
 pub(crate) use messages::{blocked_messages, is_merged, is_overflow};
 pub(crate) use path::{FoundPath, Origin};
 pub(crate) use proof::Proof;
+#[cfg(feature = "solver")]
+pub(crate) use proof::Rank;
 pub(crate) use search::{Answer, BoundSearch, SearchGap, SearchInput, SearchResult};
 pub(crate) use verdict::{Claims, Demand, Ground, Judge, Judgement};
 

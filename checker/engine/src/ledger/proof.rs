@@ -1,5 +1,8 @@
 //! The kinds of proof. `docs/internals/soundness.md` lists what each assumes.
 
+use selvedge_spec::ir::EntityId;
+use std::collections::BTreeSet;
+
 /// A proof for every value and any number of rows. For a rule that asks for an example or for coverage, it shows that
 /// nothing exists beyond what the paths have reached.
 #[derive(Clone, PartialEq)]
@@ -11,8 +14,8 @@ pub(crate) enum Proof {
     OneRow { worlds: u64 },
     /// No step breaks the rule.
     Induction { needs_inferred_invariants: bool },
-    /// A rank falls while a row waits. These are its measures, apart from the state, the most significant first.
-    Rank(Vec<String>),
+    /// A rank falls while a row waits.
+    Rank(Rank),
 }
 
 impl Proof {
@@ -20,5 +23,25 @@ impl Proof {
     /// proofs say nothing about premises.
     pub(crate) fn is_exhaustive(&self) -> bool {
         matches!(self, Self::Arrangements(_) | Self::OneRow { .. })
+    }
+}
+
+/// What the proof of a liveness rule has used, apart from the state of the row.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct Rank {
+    /// The names of the measures and the counts, the most significant first.
+    pub(crate) measures: Vec<String>,
+    /// The entities whose other rows have to make progress.
+    pub(crate) helpers: BTreeSet<EntityId>,
+    /// The indices of the proved rules.
+    pub(crate) rules: BTreeSet<usize>,
+}
+
+#[cfg(feature = "solver")]
+impl Rank {
+    pub(crate) fn add(&mut self, name: &str) {
+        if self.measures.iter().all(|known| known != name) {
+            self.measures.push(name.to_owned());
+        }
     }
 }

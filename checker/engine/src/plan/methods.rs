@@ -157,7 +157,7 @@ impl Method for Induction {
     fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
         let open = attempt.evidence.open();
         match round {
-            Round::Plain if open.has_safety() || !open.row_liveness().is_empty() => Some(|attempt| {
+            Round::Plain if open.has_safety() || !open.leads_to().is_empty() => Some(|attempt| {
                 let text = "Z3 was not asked for proofs: enable the feature `solver` of `selvedge-engine`.";
                 attempt.evidence.ledger.note_missing_solver(text.to_owned());
             }),

@@ -115,7 +115,7 @@ impl Method for Ranks {
         let SolverState { prover, claims_at_rank_search, .. } = &attempt.solver;
         let open = attempt.evidence.open();
         match round {
-            _ if prover.has_failed() || open.row_liveness().is_empty() => None,
+            _ if prover.has_failed() || open.leads_to().is_empty() => None,
             // A full search takes long to fail, and often needs a rule that the inference has yet to prove.
             Round::Plain if open.has_safety() => Some(|attempt| seek_ranks(attempt, RankEffort::Brief)),
             Round::Plain | Round::Long if *claims_at_rank_search != Some(prover.proved_claims()) => Some(|attempt| {

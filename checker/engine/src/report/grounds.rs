@@ -30,11 +30,15 @@ pub(super) fn proof_text(system: &System, proof: &Proof) -> String {
             let invariants = if *needs_inferred_invariants { "; it needs the inferred invariants" } else { "" };
             format!("Z3 proved it by induction over the steps of the declaration{}{invariants}", timing_text(system))
         }
-        Proof::Rank(measures) => {
-            let measures: String = measures.iter().map(|measure| format!(", `{measure}`")).collect();
-            format!(
+        Proof::Rank(rank) => {
+            let measures: String = rank.measures.iter().map(|measure| format!(", `{measure}`")).collect();
+            let mut parts = vec![format!(
                 "Z3 proved it by a rank that no command raises while the rule waits, and that a fair command lowers: the state{measures}"
-            )
+            )];
+            let helpers = rank.helpers.iter().map(|entity| &system.entity(*entity).name);
+            parts.extend(helpers.map(|entity| format!("it needs the progress of other rows of `{entity}`")));
+            parts.extend(rank.rules.iter().map(|rule| format!("it needs the rule `{}`", system.rules[*rule].name)));
+            parts.join("; ")
         }
     }
 }
@@ -81,7 +85,7 @@ pub(super) fn gaps_text(entry: &Entry, attempt: &Attempt, gaps: &Gaps) -> String
 
 fn missing_rank_text(missing: Option<&MissingRank>) -> String {
     match missing {
-        None => "a rank needs Z3, and `P leads to Q` about one row with a fair command or a timer".to_owned(),
+        None => "a rank needs Z3, and `P leads to Q` about each row with a fair command or a timer".to_owned(),
         Some(MissingRank::NotFound) => "Z3 found no rank that shows progress for every value".to_owned(),
         Some(MissingRank::DeadlineTooLate(timer)) => format!(
             "a deadline of `{timer}` may lie after the year 4000, and so never pass: limit it by a guard or a type"

@@ -1,16 +1,17 @@
-//! Encodes all that one step can do to one row, for the proofs of liveness.
+//! Encodes all that one step can do to one row, or to the whole world, for the proofs of liveness.
 //!
-//! The script has one world, and a choice among the outcomes that concern the row. It can also choose none, so a question
-//! about the world alone needs no second script.
+//! The script has one world, and a choice among the outcomes that concern the row, or among all that change something.
+//! It can also choose none, so a question about the world alone needs no second script.
 
 use super::formula::{Moment, TermScope};
+use super::script::SmtScript;
 use super::signature::RowFunction;
 use super::step::StepEncoder;
 use super::text::SmtText;
 use super::translator::Translator;
 use super::tuples::new_key;
 use super::world::Worlds;
-use super::{and, between, for_key, or};
+use super::{TRUE, and, between, for_key, or};
 use selvedge_spec::ir::{Command, CommandId, Effect, EntityId, OutcomeId, PathRoots, System, sends_message};
 
 /// A time so late that no stored instant or duration can change the result of a comparison with it.
@@ -26,9 +27,19 @@ pub struct RowStep {
     /// A proof ignores the steps for which it is false, so it must be true for every such step. If it is true for other
     /// steps too, that can only lose a proof.
     pub has_effect: String,
+    /// A formula that is true if the command of the step addresses the row. It may be true for other steps too.
+    pub is_addressed: String,
+}
+
+/// Any step of the system.
+pub struct WorldStep {
+    choice: OutcomeChoice,
+    /// For each entity, the key that its commands address. One term for all of them keeps counts and sums short.
+    addressed: Vec<String>,
 }
 
 /// The solver's choice of one outcome, or of no step.
+#[derive(Clone)]
 struct OutcomeChoice {
     /// The unknown: an index into `outcomes`, or -1 for no step.
     index: String,
@@ -98,17 +109,53 @@ pub(super) fn step_on_row(steps: &mut StepEncoder<'_, '_>, entity: EntityId) -> 
     let key = new_key(text, places, entity);
     // Quantifiers and sums then treat this row on its own.
     worlds.domain.name_key(entity, &key);
-    let mut choice = OutcomeChoice { index: text.constant(), outcomes: Vec::new(), clocks: Vec::new() };
     assert_lengths_are_not_negative(text, worlds, entity, &key);
 
-    offer_outcomes(steps, entity, &key, &mut choice);
+    let choice = choose_outcome(steps, &[entity], |text, command, outcome, scope, is_chosen| {
+        // Without an `also`, a step on another row is no step for this one.
+        if command.entity == entity && command.outcome(outcome).also.is_empty() {
+            text.assert_if_taken(is_chosen, &format!("(= {} {key})", scope.key));
+        }
+        scope.clone()
+    });
 
     let Translator { text, worlds, .. } = &mut steps.translator;
-    text.assert(&choice.is_in_range());
-    worlds.define_world_after(text);
+    let has_effect = text.named_formula(&has_effect(worlds, entity, &key, &choice));
+    RowStep { entity, key, choice, has_effect, is_addressed: TRUE.to_owned() }
+}
 
-    let has_effect = has_effect(worlds, entity, &key, &choice);
-    RowStep { entity, key, choice, has_effect: text.named_formula(&has_effect) }
+/// Defines the world after any step.
+pub(super) fn step_on_world(steps: &mut StepEncoder<'_, '_>) -> WorldStep {
+    let Translator { text, places, .. } = &mut steps.translator;
+    let entities: Vec<_> = (0..places.entities.len()).map(EntityId).collect();
+    let addressed: Vec<_> = entities.iter().map(|entity| new_key(text, places, *entity)).collect();
+
+    let choice = choose_outcome(steps, &entities, |text, command, _, scope, is_chosen| {
+        let key = addressed[command.entity.0].clone();
+        text.assert_if_taken(is_chosen, &format!("(= {} {key})", scope.key));
+        TermScope { key, ..scope.clone() }
+    });
+    WorldStep { choice, addressed }
+}
+
+impl WorldStep {
+    /// Declares any row of an entity in this step.
+    pub fn any_row(&self, script: &mut SmtScript<'_>, entity: EntityId) -> RowStep {
+        let key = new_key(&mut script.text, script.worlds.signature.places, entity);
+        self.row(script, entity, key)
+    }
+
+    /// Returns the row that this step addresses. It is any row of the entity if the step addresses none of them.
+    pub fn addressed_row(&self, script: &mut SmtScript<'_>, entity: EntityId) -> RowStep {
+        self.row(script, entity, self.addressed[entity.0].clone())
+    }
+
+    fn row(&self, SmtScript { text, worlds, .. }: &mut SmtScript<'_>, entity: EntityId, key: String) -> RowStep {
+        assert_lengths_are_not_negative(text, worlds, entity, &key);
+        let has_effect = text.named_formula(&has_effect(worlds, entity, &key, &self.choice));
+        let is_addressed = format!("(= {} {key})", self.addressed[entity.0]);
+        RowStep { entity, key, choice: self.choice.clone(), has_effect, is_addressed }
+    }
 }
 
 /// Asserts `0 <= length` for each list of a row. The axioms of lists imply that, but the solver instantiates them only
@@ -120,11 +167,20 @@ fn assert_lengths_are_not_negative(text: &mut SmtText, worlds: &mut Worlds<'_>, 
     }
 }
 
-/// Encodes the outcomes that concern an entity, and adds them to the choice.
-fn offer_outcomes(steps: &mut StepEncoder<'_, '_>, entity: EntityId, key: &str, choice: &mut OutcomeChoice) {
+/// Lets the solver choose among the outcomes that concern some entities, and defines the world after its choice.
+///
+/// `address` gets each outcome, the scope of its command, and the formula that it is chosen. It returns the scope in which
+/// to encode the outcome.
+fn choose_outcome(
+    steps: &mut StepEncoder<'_, '_>,
+    entities: &[EntityId],
+    address: impl Fn(&mut SmtText, &Command, OutcomeId, &TermScope, &str) -> TermScope,
+) -> OutcomeChoice {
     let system = steps.translator.places.system;
+    let mut choice = OutcomeChoice { index: steps.translator.text.constant(), outcomes: Vec::new(), clocks: Vec::new() };
     for (index, command) in system.commands.iter().enumerate() {
-        let outcomes: Vec<_> = command.outcome_ids().filter(|id| concerns(system, command, *id, entity)).collect();
+        let is_wanted = |id: &OutcomeId| entities.iter().any(|entity| concerns(system, command, *id, *entity));
+        let outcomes: Vec<_> = command.outcome_ids().filter(is_wanted).collect();
         if outcomes.is_empty() {
             continue;
         }
@@ -135,14 +191,15 @@ fn offer_outcomes(steps: &mut StepEncoder<'_, '_>, entity: EntityId, key: &str, 
         choice.clocks.push(scope.clock.clone());
         for outcome in outcomes {
             let is_chosen = choice.offer(CommandId(index), outcome);
-
-            // Without an `also`, a step on another row is no step for this one.
-            if command.entity == entity && command.outcome(outcome).also.is_empty() {
-                steps.translator.text.assert_if_taken(&is_chosen, &format!("(= {} {key})", scope.key));
-            }
+            let scope = address(steps.translator.text, command, outcome, &scope, &is_chosen);
             steps.offer(outcome, &scope, &is_chosen);
         }
     }
+
+    let Translator { text, worlds, .. } = &mut steps.translator;
+    text.assert(&choice.is_in_range());
+    worlds.define_world_after(text);
+    choice
 }
 
 /// States [`RowStep::has_effect`]: a change of the step selects the row, and either `counts_without_change` is true

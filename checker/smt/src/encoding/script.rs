@@ -12,7 +12,7 @@ use super::gaps::Gaps;
 use super::loops::{EncodedLoop, RoundStep, advances_counter};
 use super::paths::{PathEncoder, SymbolicStep};
 use super::quantifiers::Quantifier;
-use super::row_step::{RowStep, step_on_row};
+use super::row_step::{RowStep, WorldStep, step_on_row, step_on_world};
 use super::rows::RowTerm;
 use super::signature::{RowFunction, Signature};
 use super::step::StepEncoder;
@@ -214,6 +214,11 @@ impl SmtScript<'_> {
     /// Declares a row, and defines the world after any step that concerns its entity.
     pub fn step_on_row(&mut self, entity: EntityId) -> RowStep {
         step_on_row(&mut self.steps(), entity)
+    }
+
+    /// Defines the world after any step.
+    pub fn step_on_world(&mut self) -> WorldStep {
+        step_on_world(&mut self.steps())
     }
 
     /// Lets time pass. Returns the scope of the same rows at the later instant.

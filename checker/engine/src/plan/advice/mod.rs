@@ -137,7 +137,7 @@ impl<'l> Adviser<'l> {
         let system = &*self.judge.ledger.declaration.system;
         let may_have_rank = |entry: &Entry| match entry.id.rule() {
             RuleRef::Declared(index) if entry.rule.kind == Kind::Eventually => {
-                RowLiveness::of(system, index).is_some_and(|rule| rule.has_fairness())
+                RowLiveness::of_leads_to(system, index).is_some_and(|rule| rule.has_fairness())
             }
             _ => false,
         };

@@ -1,0 +1,59 @@
+//! The result of the search for the rank of one rule, and what the evidence and the caller get of it.
+
+use super::attempts::Attempt;
+use super::elimination::StuckComponent;
+use super::questions::RowQuestions;
+use crate::ledger::{MissingRank, Rank};
+use crate::rules::row_liveness::RowLiveness;
+use selvedge_spec::ir::build::{any, not};
+use selvedge_spec::ir::{CommandId, Expr, System};
+
+/// The result of the search for a rank.
+pub(super) enum RankSearch {
+    Proved {
+        rank: Rank,
+        certificate: String,
+    },
+    /// A hang was found on the way, and is recorded in the evidence.
+    Refuted,
+    /// The method does not cover the rule.
+    Declined,
+    Failed(Failure),
+}
+
+/// What failed attempts have found out.
+#[derive(Default)]
+pub(super) struct Failure {
+    /// The components to which no argument applies. There are none if the solver gave up, or was not asked.
+    pub(super) stuck: Vec<StuckComponent>,
+    /// A command that is of no use, because a deadline of it may lie beyond the end of the clock.
+    too_late: Option<CommandId>,
+}
+
+impl RankSearch {
+    pub(super) fn after(attempt: Attempt, rule: RowLiveness<'_>, questions: &RowQuestions<'_>) -> Self {
+        match attempt {
+            Attempt::Proved(rank) => Self::Proved { rank, certificate: questions.certificate(rule.name()) },
+            Attempt::Failed(stuck) => Self::Failed(Failure { stuck, too_late: questions.too_late.first().copied() }),
+        }
+    }
+}
+
+/// Returns the claim that no row is in a dead end at which a search has failed.
+pub(super) fn lemma_for(rule: RowLiveness<'_>, search: &RankSearch) -> Option<Expr> {
+    let RankSearch::Failed(Failure { stuck, .. }) = search else { return None };
+    let body = not(any(stuck.iter().map(|component| component.dead_end.clone())));
+
+    // In a condition of enabling, `now` is later than every deadline. An invariant cannot say that.
+    if stuck.is_empty() || body.reads_clock() {
+        return None;
+    }
+    Some(Expr::Quantified { all: true, entity: rule.entity, body: body.into() })
+}
+
+impl Failure {
+    pub(super) fn gap(&self, system: &System) -> MissingRank {
+        let too_late = self.too_late.map(|timer| system.command(timer).name.text.clone());
+        too_late.map_or(MissingRank::NotFound, MissingRank::DeadlineTooLate)
+    }
+}
