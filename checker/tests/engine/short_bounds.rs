@@ -106,7 +106,8 @@ fn a_later_bound_does_not_hide_a_violation() {
     let mut without_solver = Options::default();
     without_solver.unbounded.solver = Some("./no-solver".into());
     let report = CheckPlan::new().check_interpreted(&declared(&text), &without_solver).expect("it can be checked");
-    assert_eq!((report.verdict, report.bound.word()), (Verdict::Violated, "careless"));
+    let bound_of_path = report.scope("only_lost").and_then(|scope| scope.bound.as_deref());
+    assert_eq!((report.verdict, bound_of_path), (Verdict::Violated, Some("careless")));
 
     let chosen = interpreted(&declared(&text), &Options { bound: Some("honest".to_owned()), ..Options::default() });
     assert_eq!(chosen.verdict, Verdict::Vacuous);

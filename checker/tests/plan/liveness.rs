@@ -66,7 +66,7 @@ fn a_bound_with_fewer_commands_does_not_hide_a_suspected_cycle() {
                 eventually ends: self in Lapsed; }}"
         );
         let report = planned(&text, &without_solver());
-        let has_held = report.next_step.as_ref().is_some_and(|step| !step.edits.is_empty());
+        let has_held = !super::proposed_bounds(&text).is_empty();
         assert!(report.verdict != Holds && !has_held, "{}", shown(&report));
     }
 }

@@ -20,6 +20,7 @@ mod until;
 pub(crate) mod within;
 
 use crate::unbounded::support::{declared, rule, shown, with_rules};
+use selvedge_engine::__private::check::without_methods;
 use selvedge_engine::{CheckPlan, Options};
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
@@ -70,6 +71,14 @@ fn assert_rule(text: &str, name: &str, verdict: Verdict) -> Report {
     report
 }
 
+/// Lists the derived bounds that the advice proposes for the rules if no method asks for Z3.
+fn proposed_bounds(text: &str) -> Vec<String> {
+    let proofs = ["induction", "ranks"].map(String::from);
+    let plan = without_methods(CheckPlan::new(), &proofs).expect("the methods exist");
+    let report = plan.check_interpreted(&declared(text), &without_solver()).expect("it can be checked");
+    report.next_step.into_iter().flat_map(|step| step.edits).filter(|edit| edit.starts_with("bound ")).collect()
+}
+
 /// Asserts that an `eventually` rule is incomplete without Z3, and holds once it names the bound in which it was
 /// searched: the first declared one, or else the derived one. Returns the edited text.
 #[track_caller]
@@ -78,8 +87,7 @@ pub(crate) fn assert_holds_only_within_bound(text: &str, name: &str) -> String {
     let (text, bound) = if let Some(bound) = report.declaration.lowered.bounds.first() {
         (text.to_owned(), bound.name.as_str())
     } else {
-        let edits = report.next_step.iter().flat_map(|step| &step.edits);
-        let bounds: Vec<_> = edits.filter(|edit| edit.starts_with("bound small {")).cloned().collect();
+        let bounds = proposed_bounds(text);
         assert!(!bounds.is_empty(), "there is no derived bound: {}", shown(&report));
         (with_rules(text, &bounds), "small")
     };

@@ -177,7 +177,8 @@ fn each_entity_is_resettable_within_its_own_bounds() {
         ("resettable within low, high", "resettable within low", Holds),
         ("resettable within low", "resettable within high", Violated),
         ("resettable within low", "resettable", Violated),
-        ("resettable", "resettable within low", Incomplete),
+        // Neither bound has the size with which an `A` is stuck, but a derived one has.
+        ("resettable", "resettable within low", Violated),
     ] {
         let text = format!("context shop {{ {} {} {bounds} }}", entity("A", first), entity("B", second));
         let report = planned(&text, &without_solver());
