@@ -42,8 +42,7 @@ fn options() -> Options {
 /// Takes from a plan the methods that could decide a liveness rule in place of a rank or a hang, and the costly ones.
 fn ranks_and_hangs(plan: CheckPlan<'_>) -> CheckPlan<'_> {
     static OTHERS: LazyLock<[String; 7]> = LazyLock::new(|| {
-        ["arrangements", "derived bounds", "paths", "runs:2", "runs:4", "runs:5", "runs:6"]
-            .map(String::from)
+        ["arrangements", "derived bounds", "paths", "runs:2", "runs:4", "runs:5", "runs:6"].map(String::from)
     });
     without_methods(plan, &*OTHERS).expect("the methods exist")
 }

@@ -129,7 +129,9 @@ fn path_entry(system: &System, run: &Run, goal: PathGoal) -> String {
         PathGoal::Move(id, taken) => {
             format!("path: to {}.{}", system.entity(id).name, system.entity(id).move_(taken).name)
         }
-        PathGoal::Premise(rule) | PathGoal::Decision(rule) | PathGoal::DeadEnd(rule, _) => format!("path: for {}", system.rules[rule].name),
+        PathGoal::Premise(rule) | PathGoal::Decision(rule) | PathGoal::DeadEnd(rule, _) => {
+            format!("path: for {}", system.rules[rule].name)
+        }
     }];
 
     // `first` is the index of the world in which the run starts. A path without `from` starts in the world 0.

@@ -52,7 +52,9 @@ impl Translator<'_, '_> {
     pub(super) fn number(&mut self, number: &Expr, scope: &TermScope) -> String {
         #[expect(clippy::wildcard_enum_match_arm, reason = "`operand` matches all others in full")]
         match number {
-            Expr::Is(..) | Expr::Compare(..) | Expr::All(_) => format!("(ite {} 1 0)", self.condition(number, true, scope)),
+            Expr::Is(..) | Expr::Compare(..) | Expr::All(_) => {
+                format!("(ite {} 1 0)", self.condition(number, true, scope))
+            }
             _ => self.operand(number, scope),
         }
     }

@@ -177,7 +177,8 @@ fn choose_outcome(
     address: impl Fn(&mut SmtText, &Command, OutcomeId, &TermScope, &str) -> TermScope,
 ) -> OutcomeChoice {
     let system = steps.translator.places.system;
-    let mut choice = OutcomeChoice { index: steps.translator.text.constant(), outcomes: Vec::new(), clocks: Vec::new() };
+    let mut choice =
+        OutcomeChoice { index: steps.translator.text.constant(), outcomes: Vec::new(), clocks: Vec::new() };
     for (index, command) in system.commands.iter().enumerate() {
         let is_wanted = |id: &OutcomeId| entities.iter().any(|entity| concerns(system, command, *id, *entity));
         let outcomes: Vec<_> = command.outcome_ids().filter(is_wanted).collect();

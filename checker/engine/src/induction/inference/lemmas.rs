@@ -14,7 +14,9 @@ pub(in crate::induction) fn prove_lemma(inference: &mut Inference<'_, '_>, condi
     let Inference { setting, evidence, state } = inference;
     let is_known = state.proved.iter().any(|claim| claim.condition().as_ref() == Some(&condition));
     let lemma = InductiveClaim::invariant(format!("lemma {} of the ranks", state.proved.len()), condition);
-    if is_known || evidence.seen_worlds.iter().any(|(world, now)| !lemma.holds_at(setting.system_with_logs, world, *now)) {
+    if is_known
+        || evidence.seen_worlds.iter().any(|(world, now)| !lemma.holds_at(setting.system_with_logs, world, *now))
+    {
         return Ok(());
     }
 

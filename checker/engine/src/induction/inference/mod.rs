@@ -79,8 +79,8 @@ mod support;
 mod table;
 mod wider_limits;
 
-pub(super) use lemmas::prove_lemma;
 pub(crate) use assumed::{needed_invariants, prove_guesses};
+pub(super) use lemmas::prove_lemma;
 pub(super) use reporting::report_kept;
 
 use super::claims::InductiveClaim;

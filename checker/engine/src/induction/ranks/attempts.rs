@@ -11,12 +11,12 @@
 use super::dead_ends::DeadEnds;
 use super::deadlines::early_rows;
 use super::elimination::{Elimination, Findings, RowArguments, StuckComponent};
-use crate::ledger::Rank;
 use super::fairness::Assumption;
 use super::formulas::{ProofRow, Role};
 use super::questions::{Abort, QuestionBudget, RowQuestions};
 use super::waiting::{reachable_rows, waiting_rows};
 use crate::induction::solver::SolverError;
+use crate::ledger::Rank;
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::encoding::and;
 use selvedge_smt::guesses::flow::ValueFlow;

@@ -40,7 +40,8 @@ impl<'a> DeadEnds<'a> {
         let domains = assume(&mut script, &self.proved);
         script.relate_sums_further(&domains);
 
-        let is_excluded = script.gaps.unsupported.is_none() && self.solver.refutes(script.text.as_str(), Tactic::Triggers)?;
+        let is_excluded =
+            script.gaps.unsupported.is_none() && self.solver.refutes(script.text.as_str(), Tactic::Triggers)?;
         if is_excluded {
             self.certificate += &Tactic::Triggers.certificate(script.text.as_str(), "a row is in a dead end");
         }

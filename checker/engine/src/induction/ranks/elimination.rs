@@ -3,7 +3,6 @@
 //! Take a fair `tick`, which counts `waited` up to 500 and then ends the wait. The measure `-waited` stays constant,
 //! which leaves no step of `tick`. By fairness, `tick` is then disabled. But every waiting row enables it.
 
-use crate::ledger::Rank;
 use super::components::components;
 use super::dead_ends::DeadEnds;
 use super::fairness::{Assumption, Source};
@@ -13,11 +12,12 @@ use super::other_rows::{Change, has_step_that, members};
 use super::questions::{Abort, RowQuestions};
 use super::regions::{Node, Regions};
 use super::suffix::{Fact, Remainder, Suffix};
+use crate::ledger::Rank;
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::guesses::progress::{Measure, RowSet};
+use selvedge_spec::ir::Expr;
 use selvedge_spec::ir::build::{all, not};
-use selvedge_spec::ir::{EntityId, Expr};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// The maximum number of stuck components that are reported.
 const MAX_STUCK: usize = 3;
