@@ -2,7 +2,7 @@
 
 use crate::declaration::{CommandError, Declaration};
 use crate::explored::Explored;
-use crate::ledger::{Demand, Ledger, SearchInput, SearchResult};
+use crate::ledger::{BoundResult, Demand, Ledger, SearchInput};
 use crate::limits::{Limits, Stop};
 use crate::options::{EngineChoice, Options, all_threads};
 use crate::report::{Report, SubjectKind, report};
@@ -26,7 +26,7 @@ pub(crate) fn search_bound(
     declaration: &Declaration,
     options: &Options,
     make: MakeSubjectOnce<'_>,
-) -> Result<SearchResult, CommandError> {
+) -> Result<BoundResult, CommandError> {
     let engine: &dyn Engine = match options.engine {
         EngineChoice::Exact => &crate::search::InGroups(Exact),
         EngineChoice::Walk => &BreadthFirst,
@@ -48,7 +48,7 @@ pub(crate) fn search_selected(
     ledger: &Ledger,
     options: &Options,
     make: impl FnOnce(&Arc<LoweredSystem>, &[(CommandId, Input)]) -> Result<Opaque, String>,
-) -> Result<SearchResult, CommandError> {
+) -> Result<BoundResult, CommandError> {
     let is_selected = |rule: &Rule| ledger.entries().iter().any(|it| it.is_selected && it.rule.name == rule.name.text);
     let selected = with_rules(declaration, &|rule| is_selected(rule) || rule.end_of_runs().is_some());
     search_bound(&selected, options, Box::new(make))
@@ -59,7 +59,7 @@ pub(crate) fn search_with_engine(
     declaration: &Declaration,
     options: &Options,
     make: MakeSubjectOnce<'_>,
-) -> Result<SearchResult, CommandError> {
+) -> Result<BoundResult, CommandError> {
     let system = &declaration.lowered;
     let (index, bound) = declaration.bound(options.bound.as_deref())?;
     let commands = &list_commands(system, bound)?;
@@ -78,7 +78,7 @@ pub(crate) fn search_with_engine(
         Err(fault) => {
             let mut explored = Explored::nothing(rules_of(system).len());
             explored.rule_results[Builtin::WireAsDeclared.index()] = RuleResult::broken_at_once(fault);
-            return Ok(SearchResult::new(input, explored, Duration::ZERO));
+            return Ok(BoundResult::new(input, explored, Duration::ZERO));
         }
     };
 
@@ -103,9 +103,9 @@ pub(crate) fn search_with_engine(
     })
 }
 
-fn explore(engine: &dyn Engine, task: &Task, input: SearchInput<'_>) -> Result<SearchResult, String> {
-    let search = |task: &Task| Ok(SearchResult::new(input, engine.explore(task)?, task.started.elapsed()));
-    let result: SearchResult = search(task)?;
+fn explore(engine: &dyn Engine, task: &Task, input: SearchInput<'_>) -> Result<BoundResult, String> {
+    let search = |task: &Task| Ok(BoundResult::new(input, engine.explore(task)?, task.started.elapsed()));
+    let result: BoundResult = search(task)?;
 
     // The violation at which a search has stopped does not count if its path loses a message.
     let is_confirmed = result.answers.iter().any(|(_, answer)| answer.has_counterexample());
@@ -116,7 +116,7 @@ fn explore(engine: &dyn Engine, task: &Task, input: SearchInput<'_>) -> Result<S
 }
 
 /// Returns the ledger of a check that consists of one search, and the demand that limits all rules to its bound.
-pub(crate) fn ledger_of(declaration: &Declaration, options: &Options, result: SearchResult) -> (Ledger, Demand) {
+pub(crate) fn ledger_of(declaration: &Declaration, options: &Options, result: BoundResult) -> (Ledger, Demand) {
     let demand = Demand::of_bound(result.search.bound);
     let mut ledger = Ledger::new(declaration, options, &|_| true);
     ledger.add_search(result);
@@ -124,7 +124,7 @@ pub(crate) fn ledger_of(declaration: &Declaration, options: &Options, result: Se
 }
 
 /// Reports on a check that consists of one search.
-pub(crate) fn report_on(declaration: &Declaration, options: &Options, result: SearchResult) -> Report {
+pub(crate) fn report_on(declaration: &Declaration, options: &Options, result: BoundResult) -> Report {
     let (ledger, demand) = ledger_of(declaration, options, result);
     report(&ledger, &demand)
 }

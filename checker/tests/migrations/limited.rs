@@ -9,7 +9,7 @@ fn a_hang_beyond_the_first_bound_does_not_pass() {
     let old = r#"machine Fuse @ "1" {
         t: u16?;
         states initial Run, final Done;
-        arm(t): Run when self.t is none;
+        arm(t): Run when self.t is none && (t < 100 || t > 50000);
         tick: Run when self.t is some && self.t > 0 => set { t = self.t - 1 };
         tick: Run -> Done when self.t is some;
         eventually ends under fair arm, fair tick: self in Done;

@@ -30,7 +30,7 @@ pub(crate) use stuck_runs::withdraw_stuck_runs;
 use crate::declaration::Declaration;
 use crate::entity_reads::EntityReads;
 use crate::evidence::{Evidence, Setting};
-use crate::ledger::SearchResult;
+use crate::ledger::BoundResult;
 use exhaustive::has_every_run;
 use selvedge_report::declaration::{with_bound, with_system};
 use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, RuleOrigin, System, Type};
@@ -92,7 +92,7 @@ impl DerivedBound {
 
     /// Returns the entries with which a declared bound repeats a search; `None` if they would lack the
     /// delays and skews that it has assumed.
-    pub(crate) fn entries_to_declare(&self, result: &SearchResult) -> Option<String> {
+    pub(crate) fn entries_to_declare(&self, result: &BoundResult) -> Option<String> {
         let Bound { name, delay, skew, .. } = self.bound();
         if delay.iter().any(Option::is_some) || skew.iter().any(|skew| *skew != 0) {
             return None;

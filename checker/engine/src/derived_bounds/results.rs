@@ -3,12 +3,12 @@
 use super::DerivedBound;
 use super::exhaustive::is_about_any_row;
 use crate::evidence::Evidence;
-use crate::ledger::{Answer, Asks, Entry, FoundPath, InDerivedBound, Origin, Proof, SearchResult};
+use crate::ledger::{Asks, BoundResult, Entry, FoundPath, InDerivedBound, Origin, Proof, SearchAnswer};
 use crate::rules::{Kind, RuleId, TimerRule};
 
 /// Takes what a search has reached. Each run of a derived bound is a run of the system, so its paths count. What the
 /// search has not reached says nothing.
-pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, result: &SearchResult) {
+pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, result: &BoundResult) {
     let system = evidence.setting.declared_system;
     // A report has one start of the clock for all its paths.
     if derived.declaration.lowered.clock_start != system.clock_start {
@@ -33,7 +33,7 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
 /// Takes the open rules that have held in a finished search. If its bound has every run of a row (`has_every_run`), that
 /// proves the rules about single rows (`is_about_any_row`): a real violation lies in the run of one row, so the search
 /// would have found it. The other rules hold at least within that bound.
-pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, result: &SearchResult) {
+pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, result: &BoundResult) {
     if !result.search.is_finished() {
         return;
     }
@@ -57,12 +57,12 @@ pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, r
 }
 
 /// Lists the answers of a search, each with the id that its rule has in the ledger.
-fn answers<'r>(evidence: &Evidence<'_>, result: &'r SearchResult) -> Vec<(RuleId, &'r Answer)> {
+fn answers<'r>(evidence: &Evidence<'_>, result: &'r BoundResult) -> Vec<(RuleId, &'r SearchAnswer)> {
     evidence.ledger.entries().iter().filter_map(|entry| Some((entry.id, result.answer(&entry.rule.name)?))).collect()
 }
 
 /// Returns true if a rule holds in a search, and is not vacuous there.
-fn holds(entry: &Entry, answer: &Answer) -> bool {
+fn holds(entry: &Entry, answer: &SearchAnswer) -> bool {
     let forbids_outcome =
         entry.rule.kind != Kind::Builtin && entry.asks == Asks::NoCounterexample { needs_premise: false };
     answer.is_clear() && (answer.exercised > 0 || forbids_outcome)

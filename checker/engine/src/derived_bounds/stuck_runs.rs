@@ -7,7 +7,7 @@
 //! A wrong "no" only leaves the rule undecided. A wrong "yes" would report a violation that is none.
 
 use super::exhaustive::has_every_value;
-use crate::ledger::{FoundPath, SearchGap, SearchResult, declared_rule};
+use crate::ledger::{BoundResult, FoundPath, SearchGap, declared_rule};
 use crate::rules::Builtin;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
@@ -17,7 +17,7 @@ use selvedge_spec::ir::{
 use std::collections::BTreeSet;
 
 /// Withdraws each counterexample of a search that further inputs or keys may mend, if its rule is claimed for them too.
-pub(crate) fn withdraw_stuck_runs(result: &mut SearchResult, claims_all_worlds: impl Fn(&str) -> bool) {
+pub(crate) fn withdraw_stuck_runs(result: &mut BoundResult, claims_all_worlds: impl Fn(&str) -> bool) {
     for (name, answer) in &mut result.answers {
         if answer.path.as_ref().is_some_and(|path| may_be_due_to_bound(path, result.search.bound))
             && claims_all_worlds(name)

@@ -18,13 +18,13 @@ use selvedge_spec::ir::{CommandId, LoweredSystem};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-pub(crate) struct Executor<'e, 'a> {
+pub(crate) struct PathExecutor<'e, 'a> {
     setting: &'a Setting<'a>,
     /// It gets the violation of `wire_as_declared` if the system under check refuses some commands.
     ledger: &'e mut Ledger,
 }
 
-impl<'e, 'a> Executor<'e, 'a> {
+impl<'e, 'a> PathExecutor<'e, 'a> {
     pub(super) fn new(setting: &'a Setting<'a>, ledger: &'e mut Ledger) -> Self {
         Self { setting, ledger }
     }

@@ -57,7 +57,7 @@ use crate::report::{Reached, Report, SubjectKind, report};
 use crate::rules::RuleId;
 use crate::simulation::Run;
 use crate::waiting::DeadEnd;
-use execution::Executor;
+use execution::PathExecutor;
 use kept::KeptProofs;
 use new_entries::FirstRuns;
 use open_rules::OpenRules;
@@ -123,10 +123,11 @@ impl<'a> Evidence<'a> {
         let system = setting.declared_system;
         let subject = match purpose {
             Purpose::Check { .. } | Purpose::Comparison { .. } => setting.subject()?.kind(),
+            // The other purposes only run the interpreter.
             _ => SubjectKind::MutantInRuns,
         };
-        let has_arrangements = !setting.uses_time && system.command_with_sender().is_none();
-        let searches_arrangements = has_arrangements && matches!(purpose, Purpose::Check { has_arrangements: true });
+        let can_arrange = !setting.uses_time && system.command_with_sender().is_none();
+        let searches_arrangements = can_arrange && matches!(purpose, Purpose::Check { has_arrangements: true });
         let follows_violation = ledger.has_counterexample_within(usize::MAX);
 
         ledger.begin_attempt(Attempt {
@@ -135,6 +136,7 @@ impl<'a> Evidence<'a> {
             subject,
             searches_arrangements,
             has_lists: setting.uses_elements,
+            // Arrangements test the built-in rules only where they leave out no list.
             tests_by_runs: purpose.tests_builtin_rules() && (!searches_arrangements || setting.uses_elements),
             first_runs: None,
             worlds: 0,
@@ -169,13 +171,14 @@ impl<'a> Evidence<'a> {
         Goals::new(self)
     }
 
-    pub(crate) fn executor(&mut self) -> Executor<'_, 'a> {
-        Executor::new(self.setting, self.ledger)
+    pub(crate) fn executor(&mut self) -> PathExecutor<'_, 'a> {
+        PathExecutor::new(self.setting, self.ledger)
     }
 
     /// Adds a proof for the first worlds of this attempt. It is trusted.
     pub(crate) fn prove(&mut self, rule: RuleId, proof: Proof) {
-        // The logs of messages show on which senders a rule depends.
+        // If no command creates the rows of an entity on which the rule depends, the proof covers only those that the
+        // bound starts with. The logs of messages show on which senders it depends.
         let system = self.setting.system_with_logs;
         let fixed = self.setting.bound.and_then(|_| fixed_entity(system, self.setting.declared_rule(rule)));
         self.ledger[rule].prove(proof, fixed.map(|entity| system.entity(entity).name.text.clone()));

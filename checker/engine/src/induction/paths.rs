@@ -64,14 +64,14 @@ struct OpenGoal {
     constant: String,
 }
 
-pub(super) struct PathFinder<'e, 'a> {
+pub(super) struct SolverPaths<'e, 'a> {
     setting: &'a Setting<'a>,
     /// They give the pattern, and go on from each path.
     runs: RandomRuns<'e, 'a>,
     target: PathTarget,
 }
 
-impl<'e, 'a> PathFinder<'e, 'a> {
+impl<'e, 'a> SolverPaths<'e, 'a> {
     pub(super) fn new(runs: RandomRuns<'e, 'a>, target: PathTarget) -> Self {
         Self { setting: runs.setting, runs, target }
     }

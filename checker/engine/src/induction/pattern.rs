@@ -36,7 +36,7 @@ pub(super) enum Loops {
 }
 
 /// Optional steps, of which the taken ones are repeated.
-struct Round {
+struct PatternRound {
     steps: Vec<SymbolicStep>,
     /// The term for the number of further times that the round is taken; `None` if it is taken only once.
     repeats: Option<String>,
@@ -48,7 +48,7 @@ pub(super) struct SymbolicPath<'a> {
     declared: &'a System,
     /// The term for the index of the first world.
     start: String,
-    rounds: Vec<Round>,
+    rounds: Vec<PatternRound>,
     /// For each loop, the term for the number of its skipped steps.
     skipped: Vec<String>,
 }
@@ -112,7 +112,7 @@ impl<'a> SymbolicPath<'a> {
                     self.add_loop(&[*step]);
                 } else {
                     let steps = self.script.add_round(&self.round_of(&[*step]));
-                    self.rounds.push(Round { steps, repeats: None });
+                    self.rounds.push(PatternRound { steps, repeats: None });
                 }
             }
         }
@@ -132,13 +132,13 @@ impl<'a> SymbolicPath<'a> {
     fn add_loop(&mut self, outcomes: &[StepId]) {
         let encoded = self.script.add_loop(&self.round_of(outcomes));
         self.skipped.push(encoded.skipped_steps);
-        self.rounds.push(Round { steps: encoded.first_round, repeats: Some(encoded.skipped_rounds) });
-        self.rounds.push(Round { steps: encoded.last_round, repeats: None });
+        self.rounds.push(PatternRound { steps: encoded.first_round, repeats: Some(encoded.skipped_rounds) });
+        self.rounds.push(PatternRound { steps: encoded.last_round, repeats: None });
     }
 
     /// Appends the last step, which the script has just encoded.
     pub(super) fn add_last_step(&mut self, step: SymbolicStep) {
-        self.rounds.push(Round { steps: vec![step], repeats: None });
+        self.rounds.push(PatternRound { steps: vec![step], repeats: None });
     }
 
     /// Returns the assertion that limits the number of steps which the loops skip.
@@ -175,7 +175,7 @@ struct RunReader<'m, 's, 'p> {
 
 impl RunReader<'_, '_, '_> {
     /// Appends the taken steps of a round, and its repeats; `None` if a value cannot be read.
-    fn read_round(&mut self, round: &Round) -> Option<()> {
+    fn read_round(&mut self, round: &PatternRound) -> Option<()> {
         let mut commands = Vec::new();
         for step in &round.steps {
             // The model gives a true formula as 1.

@@ -6,7 +6,7 @@
 //! can cost a proof, but cannot produce one.
 
 use super::claims::{InductiveClaim, StepId, step_name};
-use super::refutation::{Proof, refute};
+use super::refutation::{ClaimProof, refute};
 use super::solver::{SmtSolver, SolverError};
 use crate::evidence::{Evidence, Setting};
 use crate::ledger::{self, FailedInduction, InductionFailure};
@@ -59,7 +59,7 @@ pub(super) enum GiveUp {
 
 /// The result of the induction step for one claim.
 enum Inductive<'a> {
-    Yes(Proof),
+    Yes(ClaimProof),
     No(Box<FailedClaim<'a>>),
 }
 
@@ -80,7 +80,7 @@ struct ProofCycle {
     /// The index of the claim whose turn it is.
     current: usize,
     /// A proof for each of the claims just before the current one.
-    proofs: Vec<Proof>,
+    proofs: Vec<ClaimProof>,
 }
 
 impl ProofCycle {
@@ -88,7 +88,7 @@ impl ProofCycle {
         self.proofs.len() == claims.len()
     }
 
-    fn accept_current(&mut self, proof: Proof, claims: &[InductiveClaim<'_>]) {
+    fn accept_current(&mut self, proof: ClaimProof, claims: &[InductiveClaim<'_>]) {
         self.proofs.push(proof);
         self.current = (self.current + 1) % claims.len();
     }
@@ -183,13 +183,12 @@ impl<'e, 'a> Houdini<'e, 'a> {
         Ok(failures)
     }
 
-    fn record_proofs(&mut self, claims: &mut [InductiveClaim<'a>], proofs: &[Proof]) {
+    fn record_proofs(&mut self, claims: &mut [InductiveClaim<'a>], proofs: &[ClaimProof]) {
         for claim in claims {
             if !claim.is_proved
                 && let Some(rule) = claim.rule()
             {
-                self.evidence
-                    .prove(RuleId::declared(rule), ledger::Proof::Induction { needs_inferred_invariants: false });
+                self.evidence.prove(RuleId::declared(rule), Proof::Induction { needs_inferred_invariants: false });
             }
             claim.is_proved = true;
         }
@@ -211,7 +210,7 @@ impl<'e, 'a> Houdini<'e, 'a> {
     /// Proves that every transition keeps the claim with an index, if `all` claims hold before it.
     fn prove(&mut self, all: &[InductiveClaim<'a>], index: usize) -> Result<Inductive<'a>, SolverError> {
         let claim = &all[index];
-        let mut proof = Proof::default();
+        let mut proof = ClaimProof::default();
         if claim.is_proved {
             proof.text =
                 format!("; The induction assumes {}, which a search or an earlier induction proved.\n", claim.name);

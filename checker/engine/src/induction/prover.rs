@@ -3,8 +3,8 @@
 
 use super::claims::InductiveClaim;
 use super::explanations::explain_failures;
-use super::inference::{Guesses, Inference, prove_lemma};
-use super::paths::{PathFinder, PathTarget};
+use super::inference::{Guesses, InvariantSearch, prove_lemma};
+use super::paths::{PathTarget, SolverPaths};
 use super::proof::Houdini;
 use super::ranks::{RankEffort, Ranks};
 use super::solver::SolverError;
@@ -25,7 +25,7 @@ pub(crate) struct Prover<'a> {
 
 /// What is lost if the solver fails.
 #[derive(Clone, Copy)]
-enum Task {
+enum ProverTask {
     Induction,
     Ranks,
     InvariantsOrPaths,
@@ -34,13 +34,13 @@ enum Task {
 impl<'a> Prover<'a> {
     /// Runs the induction. With `may_pause`, a long one in which a rule fails waits until some task needs its result.
     pub(crate) fn induce(&mut self, evidence: &mut Evidence<'a>, may_pause: bool) {
-        self.carry_out(Task::Induction, evidence, |stage, evidence| stage.begin(evidence, may_pause));
+        self.carry_out(ProverTask::Induction, evidence, |stage, evidence| stage.begin(evidence, may_pause));
     }
 
     /// Goes on with a paused induction.
     fn resume(&mut self, evidence: &mut Evidence<'a>) {
         if matches!(self.stage, InductionStage::Paused(_)) {
-            self.carry_out(Task::Induction, evidence, |stage, evidence| stage.finished(evidence).map(drop));
+            self.carry_out(ProverTask::Induction, evidence, |stage, evidence| stage.finished(evidence).map(drop));
         }
     }
 
@@ -61,7 +61,7 @@ impl<'a> Prover<'a> {
     /// Seeks a world for the failing step of each open rule and each lemma.
     pub(crate) fn explain(&mut self, evidence: &mut Evidence<'a>) {
         self.resume(evidence);
-        self.carry_out(Task::InvariantsOrPaths, evidence, |stage, evidence| match stage {
+        self.carry_out(ProverTask::InvariantsOrPaths, evidence, |stage, evidence| match stage {
             InductionStage::Done(state) => explain_failures(evidence, state),
             InductionStage::NotBegun | InductionStage::Paused(_) => Ok(()),
         });
@@ -71,22 +71,22 @@ impl<'a> Prover<'a> {
     pub(crate) fn infer(&mut self, runs: &mut RandomRuns<'_, 'a>, guesses: Guesses) {
         self.resume(runs.evidence);
         let (evidence, corpus) = runs.parts();
-        self.carry_out(Task::InvariantsOrPaths, evidence, |stage, evidence| {
+        self.carry_out(ProverTask::InvariantsOrPaths, evidence, |stage, evidence| {
             let state = stage.finished(evidence)?;
             // Among the many wide guesses, some hold by accident in the few worlds that follow a rare outcome: "approved
             // leave lies before pending leave". Each hides the weaker guess that is true: "they do not overlap".
             if guesses == Guesses::Wide && state.has_failed_open_rule(evidence) {
                 RandomRuns::new(evidence, corpus).continue_runs_to_rare_cells();
             }
-            Inference::new(evidence, state).infer(guesses)
+            InvariantSearch::new(evidence, state).infer(guesses)
         });
     }
 
     /// Asks for the paths that some goals lack, and has each executed.
     pub(crate) fn seek_paths(&mut self, runs: &mut RandomRuns<'_, 'a>, target: PathTarget) {
         let (evidence, corpus) = runs.parts();
-        self.carry_out(Task::InvariantsOrPaths, evidence, |_, evidence| {
-            PathFinder::new(RandomRuns::new(evidence, corpus), target).find_paths()
+        self.carry_out(ProverTask::InvariantsOrPaths, evidence, |_, evidence| {
+            SolverPaths::new(RandomRuns::new(evidence, corpus), target).find_paths()
         });
     }
 
@@ -95,7 +95,7 @@ impl<'a> Prover<'a> {
     pub(crate) fn seek_ranks(&mut self, runs: &mut RandomRuns<'_, 'a>, mut effort: RankEffort) {
         self.resume(runs.evidence);
         let (evidence, corpus) = runs.parts();
-        self.carry_out(Task::Ranks, evidence, |stage, evidence| {
+        self.carry_out(ProverTask::Ranks, evidence, |stage, evidence| {
             if Ranks::open_rules(evidence).is_empty() {
                 return Ok(());
             }
@@ -107,7 +107,9 @@ impl<'a> Prover<'a> {
                     break;
                 }
 
-                lemmas.into_iter().try_for_each(|lemma| prove_lemma(&mut Inference::new(evidence, state), lemma))?;
+                lemmas
+                    .into_iter()
+                    .try_for_each(|lemma| prove_lemma(&mut InvariantSearch::new(evidence, state), lemma))?;
                 if effort == RankEffort::Full && state.proved.len() == known {
                     break;
                 }
@@ -120,7 +122,7 @@ impl<'a> Prover<'a> {
     /// Returns true if the proved claims suffice for the built-in rule `timers_advance`.
     pub(crate) fn proves_timers_advance(&mut self, evidence: &mut Evidence<'a>) -> bool {
         let mut is_proved = false;
-        self.carry_out(Task::Induction, evidence, |stage, evidence| {
+        self.carry_out(ProverTask::Induction, evidence, |stage, evidence| {
             let state = stage.finished(evidence)?;
             let claims = [&state.proved[..], &[InductiveClaim::timers_advance()]].concat();
             is_proved = Houdini::new(evidence, &mut state.solver).prove_all(claims)?.failures.is_empty();
@@ -142,7 +144,7 @@ impl<'a> Prover<'a> {
     /// Does some work, unless the solver has failed before. If it fails now, the ledger gets a note on what is lost.
     fn carry_out(
         &mut self,
-        task: Task,
+        task: ProverTask,
         evidence: &mut Evidence<'a>,
         work: impl FnOnce(&mut InductionStage<'a>, &mut Evidence<'a>) -> Result<(), SolverError>,
     ) {
@@ -154,15 +156,15 @@ impl<'a> Prover<'a> {
             evidence.kept.is_cut_short = true;
             let is_missing = matches!(failure, SolverError::CannotRun(_));
             let loss = match task {
-                Task::Induction => "Induction proved nothing",
-                Task::Ranks if is_missing => "No liveness rule was proved",
-                Task::Ranks => "The proofs of liveness ended early",
-                Task::InvariantsOrPaths => "The search for invariants and paths ended early",
+                ProverTask::Induction => "Induction proved nothing",
+                ProverTask::Ranks if is_missing => "No liveness rule was proved",
+                ProverTask::Ranks => "The proofs of liveness ended early",
+                ProverTask::InvariantsOrPaths => "The search for invariants and paths ended early",
             };
 
             let note = format!("{loss}: {failure}.");
             match task {
-                Task::Induction | Task::Ranks if is_missing => evidence.ledger.note_missing_solver(note),
+                ProverTask::Induction | ProverTask::Ranks if is_missing => evidence.ledger.note_missing_solver(note),
                 _ => evidence.ledger.note(note),
             }
             self.failure = Some(failure);

@@ -22,13 +22,13 @@ pub(super) struct Refutation {
 
 /// The evidence that every step keeps a claim.
 #[derive(Default)]
-pub(super) struct Proof {
+pub(super) struct ClaimProof {
     /// The questions, for a certificate.
     pub(super) text: String,
     pub(super) row_limits: RowLimits,
 }
 
-impl Proof {
+impl ClaimProof {
     pub(super) fn add(&mut self, refutation: Refutation, title: &str) {
         self.text += &refutation.tactic.certificate(&refutation.script, title);
         for (entity, rows) in refutation.row_limits {

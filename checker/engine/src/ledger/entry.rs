@@ -1,6 +1,6 @@
 //! The entry of one rule: what the rule claims, and what the methods have shown about it.
 
-use super::{Answer, FoundPath, Gaps, Proof};
+use super::{FoundPath, Gaps, Proof, SearchAnswer};
 use crate::rules::{Builtin, RuleId, RuleInfo, RuleRef, TimerRule};
 use selvedge_spec::ir::{Rule, RuleBody, RuleKind, System};
 use std::collections::BTreeMap;
@@ -17,9 +17,9 @@ pub(crate) struct Entry {
     pub(crate) is_selected: bool,
 
     /// The answer of each declared bound that has been searched.
-    pub(crate) searched: BTreeMap<usize, Answer>,
+    pub(crate) searched: BTreeMap<usize, SearchAnswer>,
     /// The findings of each attempt.
-    pub(crate) attempted: Vec<Findings>,
+    pub(crate) attempted: Vec<AttemptFindings>,
     /// A counterexample or an example from an attempt.
     pub(crate) path: Option<FoundPath>,
     /// The number of paths or searches with which the attempts have exercised it.
@@ -51,7 +51,7 @@ pub(crate) enum Covered {
 
 /// What one attempt has found out about a rule.
 #[derive(Default)]
-pub(crate) struct Findings {
+pub(crate) struct AttemptFindings {
     pub(crate) proof: Option<Proof>,
     /// The name of an entity on which the proof depends, and that no command creates. The proof then covers only the
     /// first rows of the attempt's bound.
@@ -68,7 +68,7 @@ impl Entry {
             let claims = system.entities.iter().flat_map(|entity| &entity.resettable);
             (claims.flat_map(|claim| claim.within.clone()).collect(), system.is_resettable_without_bound())
         } else {
-            // The other built-in rules test Selvedge, or ask for coverage.
+            // Of the other built-in rules, only this one is about the design. The rest test Selvedge, or ask for coverage.
             (Vec::new(), TimerRule::of(system, id) == Some(TimerRule::TimersAdvance))
         };
 
@@ -86,7 +86,8 @@ impl Entry {
         }
     }
 
-    /// Lists its counterexamples and examples. Those from declared bounds come first, because they are the shortest.
+    /// Lists its counterexamples and examples. Those from declared bounds come first, because each is the shortest
+    /// within its bound.
     pub(crate) fn paths(&self) -> impl Iterator<Item = &FoundPath> {
         self.searched.values().filter_map(|answer| answer.path.as_ref()).chain(&self.path)
     }

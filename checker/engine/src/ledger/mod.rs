@@ -5,7 +5,7 @@
 //!
 //! | method | adds | verdict so far |
 //! |---|---|---|
-//! | the search of `small` | an [`Answer`]: it is finished, has no path, and has met the premise | incomplete |
+//! | the search of `small` | an [`SearchAnswer`]: it is finished, has no path, and has met the premise | incomplete |
 //! | induction | one of the [`Gaps`]: `Ship` may break the rule from an unreachable world | incomplete |
 //! | inference | a [`Proof`] | holds |
 //!
@@ -45,7 +45,7 @@ mod search;
 mod verdict;
 
 pub(crate) use attempt::{Attempt, RunTests, Start};
-pub(crate) use entry::{Asks, Covered, Entry, Findings, declared_rule};
+pub(crate) use entry::{Asks, AttemptFindings, Covered, Entry, declared_rule};
 pub(crate) use gaps::{
     ArrangementGaps, EarlyEnd, FailedInduction, Gaps, InDerivedBound, InductionFailure, MissingRank, Obstacle,
 };
@@ -54,7 +54,7 @@ pub(crate) use path::{FoundPath, Origin};
 pub(crate) use proof::Proof;
 #[cfg(feature = "solver")]
 pub(crate) use proof::Rank;
-pub(crate) use search::{Answer, BoundSearch, SearchGap, SearchInput, SearchResult};
+pub(crate) use search::{BoundResult, BoundSearch, SearchAnswer, SearchGap, SearchInput};
 pub(crate) use verdict::{Claims, Demand, Ground, Judge, Judgement};
 
 use crate::declaration::Declaration;
@@ -122,7 +122,7 @@ impl Ledger {
     }
 
     /// Adds the search of a declared bound, unless an earlier one has got further. No path is dropped either way.
-    pub(crate) fn add_search(&mut self, SearchResult { search, answers }: SearchResult) {
+    pub(crate) fn add_search(&mut self, BoundResult { search, answers }: BoundResult) {
         let progress = |search: &BoundSearch| (search.is_finished(), search.worlds);
         let is_further = self.search(search.bound).is_none_or(|earlier| progress(&search) >= progress(earlier));
 
@@ -150,7 +150,7 @@ impl Ledger {
     /// Begins an attempt, to which the methods without a bound add from now on.
     pub(crate) fn begin_attempt(&mut self, attempt: Attempt) {
         for entry in &mut self.entries {
-            entry.attempted.push(Findings::default());
+            entry.attempted.push(AttemptFindings::default());
         }
         self.attempts.push(attempt);
     }
@@ -199,7 +199,7 @@ impl Ledger {
 
     /// Returns true if the search of a declared bound has found a counterexample.
     pub(crate) fn is_refuted_in(&self, bound: usize) -> bool {
-        self.entries.iter().filter_map(|entry| entry.searched.get(&bound)).any(Answer::has_counterexample)
+        self.entries.iter().filter_map(|entry| entry.searched.get(&bound)).any(SearchAnswer::has_counterexample)
     }
 
     /// Records that a proof assumes at most this many rows of an entity.

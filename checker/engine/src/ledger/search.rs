@@ -27,10 +27,10 @@ pub(crate) struct SearchInput<'a> {
     pub(crate) asks_for_symmetry: bool,
 }
 
-pub(crate) struct SearchResult {
+pub(crate) struct BoundResult {
     pub(crate) search: BoundSearch,
     /// The name of each rule that applies within the bound, with its answer.
-    pub(crate) answers: Vec<(String, Answer)>,
+    pub(crate) answers: Vec<(String, SearchAnswer)>,
 }
 
 /// A search, apart from its answers. [`Explored`] explains the fields that come from there.
@@ -54,7 +54,7 @@ pub(crate) struct BoundSearch {
 }
 
 /// What a search shows about one rule.
-pub(crate) struct Answer {
+pub(crate) struct SearchAnswer {
     pub(crate) path: Option<FoundPath>,
     /// The number of worlds that have exercised the rule.
     pub(crate) exercised: u64,
@@ -75,7 +75,7 @@ pub(crate) enum SearchGap {
     MayLackWayBack(String),
 }
 
-impl Answer {
+impl SearchAnswer {
     pub(crate) fn has_counterexample(&self) -> bool {
         self.path.as_ref().is_some_and(|path| path.is_counterexample)
     }
@@ -101,7 +101,7 @@ impl BoundSearch {
     }
 }
 
-impl SearchResult {
+impl BoundResult {
     /// Keeps of an exploration what real runs confirm.
     pub(crate) fn new(input: SearchInput<'_>, mut explored: Explored, took: Duration) -> Self {
         let system = &input.declaration.lowered;
@@ -144,7 +144,7 @@ impl SearchResult {
         Self { search, answers }
     }
 
-    pub(crate) fn answer(&self, rule: &str) -> Option<&Answer> {
+    pub(crate) fn answer(&self, rule: &str) -> Option<&SearchAnswer> {
         self.answers.iter().find(|(name, _)| name == rule).map(|(_, answer)| answer)
     }
 }
@@ -155,10 +155,10 @@ fn answer(
     result: RuleResult,
     doubt: Option<SearchGap>,
     is_unfinished: bool,
-) -> Answer {
+) -> SearchAnswer {
     let exercised = result.exercised;
     if doubt.is_some() {
-        return Answer { path: None, exercised, gap: doubt };
+        return SearchAnswer { path: None, exercised, gap: doubt };
     }
 
     let path = FoundPath::new(input.declaration, id, input.commands, result, Origin::Bound(input.bound));
@@ -166,9 +166,9 @@ fn answer(
         Some(path)
             if id == Builtin::RowsComeBack.into() && may_lack_way_back(&input.declaration.lowered, input.bound) =>
         {
-            Answer { path: None, exercised, gap: Some(SearchGap::MayLackWayBack(path.observed)) }
+            SearchAnswer { path: None, exercised, gap: Some(SearchGap::MayLackWayBack(path.observed)) }
         }
-        path => Answer { path, exercised, gap: is_unfinished.then_some(SearchGap::Unfinished) },
+        path => SearchAnswer { path, exercised, gap: is_unfinished.then_some(SearchGap::Unfinished) },
     }
 }
 

@@ -13,7 +13,7 @@
 //! A rule is vacuous if it lacks its premise or some coverage, although the main bound or a proof has visited all its
 //! worlds. Every other rule is incomplete.
 
-use super::{Answer, Asks, Covered, Entry, FoundPath, Ledger, Proof, SearchGap, Start};
+use super::{Asks, Covered, Entry, FoundPath, Ledger, Proof, SearchAnswer, SearchGap, Start};
 use crate::limits::Stop;
 use crate::rules::{Builtin, Kind};
 use crate::verdict::Verdict;
@@ -282,7 +282,7 @@ impl<'l> Judge<'l> {
             let mut commands = (0..system.commands.len()).map(CommandId);
             system.end_of_runs(bound).is_none() && !commands.any(|id| system.bounds[bound].leaves_out(system, id))
         };
-        let holds = |answer: &Answer| answer.is_clear() && answer.exercised > 0;
+        let holds = |answer: &SearchAnswer| answer.is_clear() && answer.exercised > 0;
         entry
             .searched
             .iter()

@@ -8,7 +8,7 @@ use super::budget::{BoundBudget, FOR_PATHS, SHORT, caches_steps};
 use crate::bounded::search_selected;
 use crate::derived_bounds::{DerivedBound, MAX_SMALL_ROWS, small_bound, take_paths, take_proofs, withdraw_stuck_runs};
 use crate::evidence::Evidence;
-use crate::ledger::SearchResult;
+use crate::ledger::BoundResult;
 use crate::options::{EngineChoice, Options};
 use selvedge_spec::ir::{Root, System, Target};
 
@@ -102,7 +102,7 @@ impl<'e, 'a> DerivedSearch<'e, 'a> {
 
     /// Searches a derived bound, and adds its paths to the ledger. Returns `None` if the search fails with an error: the
     /// user has not asked for this bound, so it just adds nothing.
-    pub(super) fn search(&mut self, derived: &DerivedBound, options: &Options) -> Option<SearchResult> {
+    pub(super) fn search(&mut self, derived: &DerivedBound, options: &Options) -> Option<BoundResult> {
         let make = self.evidence.setting.make;
         let mut result = search_selected(&derived.declaration, self.evidence.ledger, options, make).ok()?;
         withdraw_stuck_runs(&mut result, |_| true);

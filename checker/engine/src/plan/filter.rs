@@ -1,7 +1,7 @@
 //! The part of the methods that a check applies.
 
-use super::methods::{Arrangements, DerivedBounds, METHODS};
-use super::rounds::{Method, Round};
+use super::methods::{ArrangementMethod, DerivedBoundMethod, METHODS};
+use super::rounds::{CheckMethod, Round};
 use crate::declaration::CommandError;
 
 /// The methods that [`MethodFilter::only_proves`] keeps.
@@ -18,17 +18,17 @@ pub(super) struct MethodFilter<'a> {
 }
 
 impl MethodFilter<'_> {
-    pub(super) fn omits(self, method: &dyn Method, round: Round) -> bool {
+    pub(super) fn omits(self, method: &dyn CheckMethod, round: Round) -> bool {
         let name = method.name();
         let mut omitted = self.omitted.iter().filter_map(|text| parse(text));
 
-        (self.omits_derived_bounds && name == DerivedBounds.name())
+        (self.omits_derived_bounds && name == DerivedBoundMethod.name())
             || (self.only_proves && (!PROVING.contains(&name) || round > Round::Wide))
             || omitted.any(|(omitted, only)| omitted == name && only.is_none_or(|only| only == round as u8))
     }
 
     pub(super) fn has_arrangements(self) -> bool {
-        !self.omits(&Arrangements, Round::Quick)
+        !self.omits(&ArrangementMethod, Round::Quick)
     }
 
     /// Makes sure that each omitted method exists.

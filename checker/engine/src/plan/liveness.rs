@@ -8,7 +8,7 @@ use super::budget::{BoundBudget, FOR_PATHS, LARGE_FOR_LIVENESS, SMALL_FOR_LIVENE
 use super::derived::DerivedSearch;
 use crate::derived_bounds::{DerivedBound, bounds_of_rule, endless_counters, joint_bounds};
 use crate::evidence::Evidence;
-use crate::ledger::{Answer, InDerivedBound, SearchGap, SearchResult};
+use crate::ledger::{BoundResult, InDerivedBound, SearchAnswer, SearchGap};
 use crate::limits::Stop;
 use crate::report::why_unfinished;
 use crate::rules::RuleId;
@@ -22,18 +22,18 @@ const WIDER_FACTOR: usize = 100;
 /// A derived bound, and its search.
 struct SearchedBound {
     bound: DerivedBound,
-    result: SearchResult,
+    result: BoundResult,
 }
 
 impl SearchedBound {
     /// Lists the answers for the liveness rules.
-    fn answers(&self) -> impl Iterator<Item = &Answer> {
+    fn answers(&self) -> impl Iterator<Item = &SearchAnswer> {
         let rules = self.bound.declaration.system.rules.iter().filter(|rule| rule.kind == RuleKind::Eventually);
         rules.filter_map(|rule| self.result.answer(rule.name.as_str()))
     }
 
     fn is_refuted(&self) -> bool {
-        self.answers().any(Answer::has_counterexample)
+        self.answers().any(SearchAnswer::has_counterexample)
     }
 
     fn is_finished(&self) -> bool {
@@ -65,7 +65,7 @@ impl SearchedBound {
 }
 
 /// Returns true if a search has seen a run that breaks a rule, or may do so.
-fn has_run_against(answer: &Answer) -> bool {
+fn has_run_against(answer: &SearchAnswer) -> bool {
     answer.has_counterexample() || matches!(answer.gap, Some(SearchGap::MayLackInput | SearchGap::UnconfirmedRun(_)))
 }
 

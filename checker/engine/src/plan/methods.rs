@@ -2,30 +2,39 @@
 
 use super::derived::DerivedSearch;
 use super::liveness::search_liveness_bounds;
-use super::rounds::{Method, Round, Work, Workspace};
+use super::rounds::{CheckMethod, Round, RoundWork, Workspace};
 #[cfg(feature = "solver")]
-use super::solver_methods::{Induction, Inference, Paths, Ranks};
+use super::solver_methods::{InductionMethod, InferenceMethod, PathMethod, RankMethod};
 use crate::rules::RuleId;
 use crate::runs::{SwarmEffort, seek_hangs};
 
 /// All methods, in their order within a round.
 #[cfg(feature = "solver")]
-pub(super) const METHODS: &[&dyn Method] =
-    &[&Arrangements, &Induction, &Runs, &Paths, &Inference, &Ranks, &Hangs, &DerivedBounds];
+pub(super) const METHODS: &[&dyn CheckMethod] = &[
+    &ArrangementMethod,
+    &InductionMethod,
+    &RunMethod,
+    &PathMethod,
+    &InferenceMethod,
+    &RankMethod,
+    &HangMethod,
+    &DerivedBoundMethod,
+];
 
 #[cfg(not(feature = "solver"))]
-pub(super) const METHODS: &[&dyn Method] = &[&Arrangements, &Induction, &Runs, &Hangs, &DerivedBounds];
+pub(super) const METHODS: &[&dyn CheckMethod] =
+    &[&ArrangementMethod, &MissingSolver, &RunMethod, &HangMethod, &DerivedBoundMethod];
 
 /// Visits one world for each order of the stored values. That proves a rule if it has a *cutoff*: a number of rows that
 /// is enough for any number.
-pub(super) struct Arrangements;
+pub(super) struct ArrangementMethod;
 
-impl Method for Arrangements {
+impl CheckMethod for ArrangementMethod {
     fn name(&self) -> &'static str {
         "arrangements"
     }
 
-    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<RoundWork> {
         match round {
             Round::Quick if attempt.evidence.ledger.attempt().searches_arrangements => Some(|attempt| {
                 attempt.arrangements.search(attempt.evidence, attempt.may_pause());
@@ -44,14 +53,14 @@ impl Method for Arrangements {
 
 /// Follows the paths of the proof file, random runs, and runs that a distance guides to the goals. If rows are independent,
 /// it adds a *swarm*: long runs of single rows, each with random priorities among the commands.
-pub(super) struct Runs;
+pub(super) struct RunMethod;
 
-impl Method for Runs {
+impl CheckMethod for RunMethod {
     fn name(&self) -> &'static str {
         "runs"
     }
 
-    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<RoundWork> {
         let evidence = &*attempt.evidence;
         let has_goal = || evidence.goals().exist();
         match round {
@@ -78,14 +87,14 @@ impl Method for Runs {
 }
 
 /// Refutes a liveness rule by a *hang*: a fair run in which a row waits forever.
-pub(super) struct Hangs;
+pub(super) struct HangMethod;
 
-impl Method for Hangs {
+impl CheckMethod for HangMethod {
     fn name(&self) -> &'static str {
         "hangs"
     }
 
-    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<RoundWork> {
         match round {
             _ if !attempt.evidence.open().has_liveness() => None,
             Round::Plain => Some(seek_hangs_of_one_row),
@@ -121,14 +130,14 @@ fn seek_hangs_of_one_row(attempt: &mut Workspace<'_, '_>) {
 }
 
 /// Searches bounds that the checker makes up from the constants of the declaration, or from the values of runs.
-pub(super) struct DerivedBounds;
+pub(super) struct DerivedBoundMethod;
 
-impl Method for DerivedBounds {
+impl CheckMethod for DerivedBoundMethod {
     fn name(&self) -> &'static str {
         "derived bounds"
     }
 
-    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<RoundWork> {
         let open = attempt.evidence.open();
         let has_waiting_row = open.has_liveness() || open.has_reset();
         match round {
@@ -146,15 +155,15 @@ impl Method for DerivedBounds {
 
 /// Says that this build cannot prove the rules that are still open.
 #[cfg(not(feature = "solver"))]
-struct Induction;
+struct MissingSolver;
 
 #[cfg(not(feature = "solver"))]
-impl Method for Induction {
+impl CheckMethod for MissingSolver {
     fn name(&self) -> &'static str {
         "induction"
     }
 
-    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<RoundWork> {
         let open = attempt.evidence.open();
         match round {
             Round::Plain if open.has_safety() || !open.leads_to().is_empty() => Some(|attempt| {

@@ -38,15 +38,15 @@ const ROUNDS: [Round; 7] =
     [Round::Quick, Round::Guided, Round::Plain, Round::Numeric, Round::Wide, Round::Long, Round::Last];
 
 /// A source of proofs or paths that needs no declared bound.
-pub(super) trait Method {
+pub(super) trait CheckMethod {
     /// Returns the name that the progress shows.
     fn name(&self) -> &'static str;
 
     /// Returns its work in a round; `None` if that could add nothing to the ledger.
-    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work>;
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<RoundWork>;
 }
 
-pub(super) type Work = fn(&mut Workspace<'_, '_>);
+pub(super) type RoundWork = fn(&mut Workspace<'_, '_>);
 
 /// An attempt in progress, with all that its methods keep from one round to the next.
 pub(super) struct Workspace<'e, 'a> {

@@ -1,6 +1,6 @@
 //! The methods that ask the solver. `rounds` has a table of their work.
 
-use super::rounds::{Method, Round, Work, Workspace};
+use super::rounds::{CheckMethod, Round, RoundWork, Workspace};
 use crate::evidence::PathGoal;
 use crate::induction::{Guesses, PathTarget, Prover, RankEffort};
 use crate::runs::RandomRuns;
@@ -16,14 +16,14 @@ pub(super) struct SolverState<'a> {
 }
 
 /// Asks whether any step can break a safety rule, and later for a world in which one does.
-pub(super) struct Induction;
+pub(super) struct InductionMethod;
 
-impl Method for Induction {
+impl CheckMethod for InductionMethod {
     fn name(&self) -> &'static str {
         "induction"
     }
 
-    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<RoundWork> {
         if !attempt.evidence.open().has_safety() {
             return None;
         }
@@ -45,14 +45,14 @@ impl Method for Induction {
 }
 
 /// Asks for the paths that no run has found.
-pub(super) struct Paths;
+pub(super) struct PathMethod;
 
-impl Method for Paths {
+impl CheckMethod for PathMethod {
     fn name(&self) -> &'static str {
         "paths"
     }
 
-    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<RoundWork> {
         let goals = attempt.evidence.goals();
         // A proof changes the goals: its rule needs a path to the premise, and leaves more of the budget to the others.
         let has_new_goals = || {
@@ -81,14 +81,14 @@ fn seek_paths(attempt: &mut Workspace<'_, '_>, target: PathTarget) {
 }
 
 /// Guesses the invariants that a rule needs to be inductive.
-pub(super) struct Inference;
+pub(super) struct InferenceMethod;
 
-impl Method for Inference {
+impl CheckMethod for InferenceMethod {
     fn name(&self) -> &'static str {
         "inference"
     }
 
-    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<RoundWork> {
         match round {
             _ if !attempt.solver.prover.has_induction() || !attempt.evidence.open().has_safety() => None,
             Round::Plain => Some(|attempt| infer(attempt, Guesses::Plain)),
@@ -104,14 +104,14 @@ pub(super) fn infer(attempt: &mut Workspace<'_, '_>, guesses: Guesses) {
 }
 
 /// Proves a liveness rule by a *rank*: numbers that fall while a row waits.
-pub(super) struct Ranks;
+pub(super) struct RankMethod;
 
-impl Method for Ranks {
+impl CheckMethod for RankMethod {
     fn name(&self) -> &'static str {
         "ranks"
     }
 
-    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<RoundWork> {
         let SolverState { prover, claims_at_rank_search, .. } = &attempt.solver;
         let open = attempt.evidence.open();
         match round {

@@ -3,7 +3,7 @@
 use super::grounds::{gaps_text, in_derived_bound_text, origin_text, proof_text};
 use super::{Extent, FirstRowReport, RuleReport, VerdictScope, why_unfinished};
 use crate::ledger::{
-    Answer, Asks, Entry, FoundPath, Ground, Judge, Judgement, Origin, SearchGap, blocked_messages, declared_rule,
+    Asks, Entry, FoundPath, Ground, Judge, Judgement, Origin, SearchAnswer, SearchGap, blocked_messages, declared_rule,
 };
 use crate::rules::{Builtin, Kind};
 use crate::state_graph::Delivery;
@@ -110,7 +110,7 @@ impl<'l> JudgedRule<'_, 'l> {
     /// The scope of a rule without a proof: the main bound if its search is finished, and else what was tried.
     fn unproved(&self, reason: String) -> VerdictScope {
         match self.judge.demand.main {
-            Some(main) if self.answer().is_some_and(Answer::is_clear) => self.within(main, reason),
+            Some(main) if self.answer().is_some_and(SearchAnswer::is_clear) => self.within(main, reason),
             _ => VerdictScope { extent: Extent::Tried, bound: None, reason },
         }
     }
@@ -133,7 +133,7 @@ impl<'l> JudgedRule<'_, 'l> {
         }
     }
 
-    fn answer(&self) -> Option<&'l Answer> {
+    fn answer(&self) -> Option<&'l SearchAnswer> {
         self.entry.searched.get(&self.bound()?)
     }
 

@@ -14,7 +14,7 @@ use crate::ledger::Origin;
 use crate::rules::RuleId;
 use crate::simulation::tenants::share_tenant;
 use crate::simulation::{Run, RunStep};
-use crate::waiting::{DeadEnd, Duties, Trail, Waiter, WaitingRule, Watch, bring_to_rest, owed_deliveries};
+use crate::waiting::{DeadEnd, Duties, Trail, WaitWatch, Waiter, WaitingRule, bring_to_rest, owed_deliveries};
 use selvedge_spec::ir::CommandId;
 
 /// The number of steps that all walks for one rule try.
@@ -105,12 +105,12 @@ fn walk_from<'a>(runs: &mut RandomRuns<'_, 'a>, rule: WaitingRule<'a>, stems: &[
 struct Stem<'a> {
     /// Each of its steps has an effect.
     run: Run,
-    end: Watch<'a>,
+    end: WaitWatch<'a>,
 }
 
 impl<'a> Stem<'a> {
     fn new(setting: &Setting<'a>, rule: WaitingRule<'a>, run: &Run) -> Self {
-        let mut end = Watch::new(rule, setting.simulation(run.first));
+        let mut end = WaitWatch::new(rule, setting.simulation(run.first));
         Self { run: Run { first: run.first, steps: end.take_all(&run.steps) }, end }
     }
 }
@@ -172,7 +172,7 @@ impl<'a> Walker<'_, 'a> {
             self.draw_step(&trail.watch)?
         };
 
-        let keeps_waiting = |after: &Watch<'a>| {
+        let keeps_waiting = |after: &WaitWatch<'a>| {
             let Some(victim) = victim else { return true };
             let mut at_rest = after.clone();
             bring_to_rest(&mut at_rest);
@@ -191,7 +191,7 @@ impl<'a> Walker<'_, 'a> {
     }
 
     /// Chooses a waiter, and half of the time an idle one if there is any.
-    fn choose_victim(&mut self, watch: &Watch<'_>) -> Option<Waiter> {
+    fn choose_victim(&mut self, watch: &WaitWatch<'_>) -> Option<Waiter> {
         let mut waiters: Vec<_> = self.dead_end.idle_waiters(watch).collect();
         if waiters.is_empty() || self.inputs.random.bool() {
             waiters = watch.waiters().map(|(waiter, _)| waiter).collect();
@@ -200,7 +200,7 @@ impl<'a> Walker<'_, 'a> {
     }
 
     /// Draws a step. Owed messages come soon, and time passes only towards a timer.
-    fn draw_step(&mut self, watch: &Watch<'_>) -> Option<RunStep> {
+    fn draw_step(&mut self, watch: &WaitWatch<'_>) -> Option<RunStep> {
         let simulation = &watch.simulation;
         let waits = simulation.timers().filter(|(_, due)| *due > simulation.now);
         let mut pending = owed_deliveries(simulation);
@@ -223,7 +223,7 @@ impl<'a> Walker<'_, 'a> {
 
     /// Returns the hang of a run that ends with a fair cycle.
     fn hang_with_cycle(&self, setting: &Setting<'a>, run: &Run) -> Option<Hang> {
-        let mut trail = Trail::new(self.duties, Watch::new(self.rule, setting.simulation(run.first)));
+        let mut trail = Trail::new(self.duties, WaitWatch::new(self.rule, setting.simulation(run.first)));
         let steps: Vec<_> = run.steps.iter().filter(|step| trail.take(step, |_| true)).cloned().collect();
         let stem = steps.len() - trail.fair_cycle()?;
         Some(Hang { run: Run { first: run.first, steps }, stem, end: HangEnd::Cycle })

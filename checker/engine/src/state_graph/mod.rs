@@ -68,7 +68,7 @@ pub struct Edge {
 
 /// A world of the graph.
 #[derive(Debug)]
-struct Entry {
+struct GraphEntry {
     /// The rows; `None` if they could not be read. No rule is evaluated on such a world.
     rows: Option<Arc<World>>,
     depth: u32,
@@ -85,7 +85,7 @@ struct Entry {
 #[derive(Debug)]
 pub struct StateGraph {
     ids: Map<Arc<SystemState>, WorldId>,
-    entries: Vec<Entry>,
+    entries: Vec<GraphEntry>,
     pub(crate) records: Vec<RuleRecord>,
     /// The number of steps executed, including those that changed nothing.
     pub steps: u64,
@@ -131,7 +131,14 @@ impl StateGraph {
         if id == next {
             let depth = parent.map_or(0, |(parent, _)| self.depth_of(parent) + 1);
             let exercised = RuleSet::new(self.records.len());
-            self.entries.push(Entry { rows: None, depth, parent, exercised, edges: Vec::new(), is_expanded: false });
+            self.entries.push(GraphEntry {
+                rows: None,
+                depth,
+                parent,
+                exercised,
+                edges: Vec::new(),
+                is_expanded: false,
+            });
         }
         id
     }

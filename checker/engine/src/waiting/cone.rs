@@ -11,12 +11,12 @@ use selvedge_spec::places::{ValueSort, sort_of};
 use std::collections::BTreeSet;
 
 /// Some columns of the rows. [`Slot::Key`] stands for the existence of rows.
-pub(super) struct Cone<'a> {
+pub(super) struct WaitCone<'a> {
     system: &'a System,
     columns: BTreeSet<(EntityId, Slot)>,
 }
 
-impl<'a> Cone<'a> {
+impl<'a> WaitCone<'a> {
     /// Returns the cone with all columns.
     pub(super) fn whole(system: &'a System) -> Self {
         let mut columns = BTreeSet::new();

@@ -1,10 +1,10 @@
 //! Recognises the dead ends of a rule, and states them as goals for the searches.
 
-use super::cone::Cone;
+use super::cone::WaitCone;
 use super::enabling::{Enabling, some_row};
 use super::messages::{bring_to_rest, is_at_rest};
-use super::weakening::{Atom, and, or, weakened};
-use super::{Waiter, WaitingRule, Watch};
+use super::weakening::{AtomValue, and, or, weakened};
+use super::{WaitWatch, Waiter, WaitingRule};
 use crate::simulation::{RunStep, Simulation, is_isolated};
 use selvedge_spec::interpret::{Scope, Value, World};
 use selvedge_spec::ir::build::{compare, not};
@@ -31,7 +31,7 @@ pub(crate) struct DeadEnd<'a> {
 
 impl<'a> DeadEnd<'a> {
     pub(crate) fn of(rule: WaitingRule<'a>) -> Self {
-        let enablings = enablings(rule, &Cone::of(rule));
+        let enablings = enablings(rule, &WaitCone::of(rule));
         let on_waiter = enablings.iter().filter(|it| Some(it.entity) == rule.body.entity).map(|it| it.on_row.clone());
         let of_waiter = and([not(rule.body.goal.clone()), negation(&or(on_waiter))]);
         let of_world = if depends_on_other_rows(rule) { none_holds(&enablings) } else { Expr::ALWAYS };
@@ -45,12 +45,12 @@ impl<'a> DeadEnd<'a> {
     }
 
     /// Lists the waiters that lack the goal, and that only a step on another row or a message could move.
-    pub(crate) fn idle_waiters<'w>(&'w self, watch: &'w Watch<'_>) -> impl Iterator<Item = &'w Waiter> {
+    pub(crate) fn idle_waiters<'w>(&'w self, watch: &'w WaitWatch<'_>) -> impl Iterator<Item = &'w Waiter> {
         watch.waiters().map(|(waiter, _)| waiter).filter(|waiter| watch.gives(waiter, &self.of_waiter, true))
     }
 
     /// Returns true if a run has come to a dead end.
-    pub(crate) fn is_reached(&self, watch: &Watch<'_>) -> bool {
+    pub(crate) fn is_reached(&self, watch: &WaitWatch<'_>) -> bool {
         self.idle_waiters(watch).next().is_some()
             && self.holds_in(&watch.simulation, &self.of_world)
             && is_at_rest(self.rule.system, &watch.simulation)
@@ -58,12 +58,12 @@ impl<'a> DeadEnd<'a> {
 
     /// Returns true if no forced step changes anything in a dead end, not even outside the cone.
     pub(crate) fn is_standstill(&self, end: &Simulation<'_>) -> bool {
-        self.holds_in(end, &none_holds(&enablings(self.rule, &Cone::whole(self.rule.system))))
+        self.holds_in(end, &none_holds(&enablings(self.rule, &WaitCone::whole(self.rule.system))))
     }
 
     /// Returns the steps with an effect up to the first dead end of a run. If it has none, it is brought to rest.
     pub(crate) fn steps_to(&self, first: Simulation<'a>, steps: &[RunStep]) -> Option<Vec<RunStep>> {
-        let mut watch = Watch::new(self.rule, first);
+        let mut watch = WaitWatch::new(self.rule, first);
         let mut taken = Vec::new();
         let mut rest = steps.iter();
 
@@ -129,7 +129,7 @@ impl<'a> DeadEnd<'a> {
     }
 }
 
-fn enablings(rule: WaitingRule<'_>, cone: &Cone<'_>) -> Vec<Enabling> {
+fn enablings(rule: WaitingRule<'_>, cone: &WaitCone<'_>) -> Vec<Enabling> {
     rule.forced_outcomes().iter().map(|(id, outcomes)| Enabling::new(rule.system, cone, *id, outcomes)).collect()
 }
 
@@ -149,7 +149,7 @@ fn none_holds(enablings: &[Enabling]) -> Expr {
 }
 
 fn negation(condition: &Expr) -> Expr {
-    weakened(condition, false, &|_| Atom::Kept)
+    weakened(condition, false, &|_| AtomValue::Kept)
 }
 
 /// Returns false if only the forced steps on a row itself can end its wait.
@@ -164,7 +164,11 @@ fn depends_on_other_rows(rule: WaitingRule<'_>) -> bool {
 /// Returns false if the state of the waiting row alone keeps a condition from having a value.
 fn is_possible_in(state: StateId, condition: &Expr, value: bool) -> bool {
     let given_state = |atom: &Expr| {
-        if let Expr::In(Root::Bound(0), states) = atom { Atom::Is(states.contains(&state)) } else { Atom::Kept }
+        if let Expr::In(Root::Bound(0), states) = atom {
+            AtomValue::Is(states.contains(&state))
+        } else {
+            AtomValue::Kept
+        }
     };
     weakened(condition, value, &given_state) != Expr::NEVER
 }

@@ -7,9 +7,9 @@
 //! | the key of the addressed row | the same, as two conditions | `absent \|\| in Open` | `x in Open` on a row, and true without one |
 //! | anything else | its atoms are unknown | `in Open && now >= self.until` | `x in Open` |
 
-use super::cone::Cone;
+use super::cone::WaitCone;
 use super::test_points::{NumberInput, input_path, reads_input};
-use super::weakening::{Atom, or, weakened};
+use super::weakening::{AtomValue, or, weakened};
 use selvedge_spec::interpret::{Row, Scope, World};
 use selvedge_spec::ir::{
     Binder, Command, CommandId, EntityId, Expr, ListQuery, Lookup, OutcomeId, Path, Root, Slot, Step, System,
@@ -31,14 +31,14 @@ pub(super) struct Enabling {
 }
 
 impl Enabling {
-    pub(super) fn new(system: &System, cone: &Cone<'_>, id: CommandId, outcomes: &[OutcomeId]) -> Self {
+    pub(super) fn new(system: &System, cone: &WaitCone<'_>, id: CommandId, outcomes: &[OutcomeId]) -> Self {
         let command = system.command(id);
         let condition = without_other_inputs(system, command, cone.is_changed_by(id, outcomes));
         let addressed = NamedRow { root: Root::Row, input: command.key_input };
 
         let without_rest = |condition: &Expr| {
             let is_unknown = |atom: &Expr| atom.reads_input() || atom.reads_clock() || atom.reads_root(&Root::Row);
-            weakened(condition, true, &|atom| Atom::unknown_if(is_unknown(atom)))
+            weakened(condition, true, &|atom| AtomValue::unknown_if(is_unknown(atom)))
         };
         Self {
             command: id,
@@ -110,11 +110,11 @@ impl NamedRow {
             if let Expr::Exists(root, exists) = atom
                 && *root == self.root
             {
-                Atom::Is(!exists)
+                AtomValue::Is(!exists)
             } else if matches!(atom, Expr::In(root, _) if *root == self.root) {
-                Atom::Is(false)
+                AtomValue::Is(false)
             } else {
-                Atom::unknown_if(atom.reads_root(&self.root) || reads_input(atom, self.input))
+                AtomValue::unknown_if(atom.reads_root(&self.root) || reads_input(atom, self.input))
             }
         })
     }
@@ -125,11 +125,12 @@ impl NamedRow {
             if let Expr::Exists(root, exists) = atom
                 && *root == self.root
             {
-                Atom::Is(*exists)
+                AtomValue::Is(*exists)
             } else {
-                Atom::Kept
+                AtomValue::Kept
             }
         });
+        // The rows that the condition binds itself move up by one, to make room for the new quantifier.
         self.bound_in(&Binder::Row(0).expr(&given_row))
     }
 

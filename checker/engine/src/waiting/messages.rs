@@ -1,6 +1,6 @@
 //! The messages that a fair run cannot leave undelivered.
 
-use super::Watch;
+use super::WaitWatch;
 use crate::simulation::{PossibleDelivery, RunStep, Simulation};
 use selvedge_spec::ir::System;
 
@@ -21,7 +21,7 @@ pub(crate) fn is_at_rest(system: &System, simulation: &Simulation<'_>) -> bool {
 }
 
 /// Delivers owed messages as long as one is accepted, and returns these steps.
-pub(crate) fn bring_to_rest(watch: &mut Watch<'_>) -> Vec<RunStep> {
+pub(crate) fn bring_to_rest(watch: &mut WaitWatch<'_>) -> Vec<RunStep> {
     let deliver_one = || owed_deliveries(&watch.simulation).into_iter().find(|step| watch.take(step).is_some());
     std::iter::from_fn(deliver_one).take(MAX_DELIVERIES).collect()
 }

@@ -42,4 +42,4 @@ mod weakening;
 pub(crate) use dead_end::{DeadEnd, PremiseTime};
 pub(crate) use messages::{bring_to_rest, is_at_rest, owed_deliveries};
 pub(crate) use trail::{Duties, Trail};
-pub(crate) use watch::{Waiter, WaitingRule, Watch};
+pub(crate) use watch::{WaitWatch, Waiter, WaitingRule};

@@ -3,7 +3,7 @@
 //! Some `n` satisfies `n > 0 && n <= self.left` only if a least one does. That is the lower end of its type, or it
 //! follows from a comparison that limits `n` from below, here `0 + 1`. So it is enough to try these two values.
 
-use super::weakening::{Atom, and, weakened};
+use super::weakening::{AtomValue, and, weakened};
 use selvedge_spec::ir::build::{compare, compute};
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Literal, Path, Read, Root, Step};
 use std::collections::BTreeSet;
@@ -19,7 +19,7 @@ impl NumberInput {
     /// Returns conditions without the input, of which one holds wherever some value satisfies `condition`.
     pub(super) fn cases(&self, condition: &Expr) -> Vec<Expr> {
         let is_opaque = |atom: &Expr| reads_input(atom, self.index) && self.comparison_in(atom).is_none();
-        let plain = weakened(condition, true, &|atom| Atom::unknown_if(is_opaque(atom)));
+        let plain = weakened(condition, true, &|atom| AtomValue::unknown_if(is_opaque(atom)));
 
         let mut points = BTreeSet::new();
         plain.visit(&mut |part| points.extend(self.least_solution_of(part)));

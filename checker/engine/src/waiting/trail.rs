@@ -4,10 +4,10 @@
 //! of its worlds does not enable them; for a strong assumption, if none does. Time and messages ask nothing of a cycle
 //! that has no running timer, reads no clock, and begins in a world in which no message is owed.
 
-use super::cone::Cone;
+use super::cone::WaitCone;
 use super::enabling::Enabling;
 use super::messages::owed_deliveries;
-use super::{WaitingRule, Watch};
+use super::{WaitWatch, WaitingRule};
 use crate::rules::row_liveness::covers;
 use crate::simulation::{RunStep, TakenStep};
 use selvedge_spec::interpret::{Scope, Value, World};
@@ -15,7 +15,7 @@ use selvedge_spec::ir::EntityId;
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Duty {
+struct WaitingDuty {
     /// The index of the assumption in the rule.
     assumption: usize,
     keys: DutyKeys,
@@ -40,7 +40,7 @@ pub(crate) struct Duties<'a> {
 impl<'a> Duties<'a> {
     /// Returns `None` if an assumption names a command with `from`. Its duties are for messages, and not for rows.
     pub(crate) fn of(rule: WaitingRule<'a>) -> Option<Self> {
-        let cone = Cone::whole(rule.system);
+        let cone = WaitCone::whole(rule.system);
         let mut enablings = Vec::new();
         for (assumption, fair) in rule.body.fair.iter().enumerate() {
             for (id, named) in fair.commands() {
@@ -54,7 +54,7 @@ impl<'a> Duties<'a> {
     }
 
     /// Lists the duties whose commands a world may enable.
-    fn enabled_in(&self, world: &World) -> BTreeSet<Duty> {
+    fn enabled_in(&self, world: &World) -> BTreeSet<WaitingDuty> {
         let system = self.rule.system;
         let mut enabled = BTreeSet::new();
         for (assumption, enabling) in &self.enablings {
@@ -69,7 +69,7 @@ impl<'a> Duties<'a> {
     }
 
     /// Lists the duties that a step with an effect executes.
-    fn executed_by(&self, taken: &TakenStep) -> Vec<Duty> {
+    fn executed_by(&self, taken: &TakenStep) -> Vec<WaitingDuty> {
         let ([(id, input)], [(_, _, outcome)]) = (&taken.commands[..], &taken.cells[..]) else { return Vec::new() };
         let command = self.rule.system.command(*id);
         let Some(key) = &input.0[command.key_input] else { return Vec::new() };
@@ -78,12 +78,15 @@ impl<'a> Duties<'a> {
         covering.map(|(assumption, _)| self.duty(assumption, DutyKeys::Row(command.entity, key.clone()))).collect()
     }
 
-    fn duty(&self, assumption: usize, keys: DutyKeys) -> Duty {
-        Duty { assumption, keys: if self.rule.body.fair[assumption].any_row { DutyKeys::Together } else { keys } }
+    fn duty(&self, assumption: usize, keys: DutyKeys) -> WaitingDuty {
+        WaitingDuty {
+            assumption,
+            keys: if self.rule.body.fair[assumption].any_row { DutyKeys::Together } else { keys },
+        }
     }
 
     fn are_met_by(&self, cycle: &[Visit]) -> bool {
-        let mut enabling_worlds: BTreeMap<&Duty, usize> = BTreeMap::new();
+        let mut enabling_worlds: BTreeMap<&WaitingDuty, usize> = BTreeMap::new();
         for duty in cycle.iter().flat_map(|visit| &visit.enabled) {
             *enabling_worlds.entry(duty).or_default() += 1;
         }
@@ -104,25 +107,25 @@ impl<'a> Duties<'a> {
 struct Visit {
     world: World,
     owes_message: bool,
-    enabled: BTreeSet<Duty>,
-    executed: Vec<Duty>,
+    enabled: BTreeSet<WaitingDuty>,
+    executed: Vec<WaitingDuty>,
 }
 
 /// A run in progress that remembers its recent worlds.
 pub(crate) struct Trail<'d, 'a> {
     duties: &'d Duties<'a>,
-    pub(crate) watch: Watch<'a>,
+    pub(crate) watch: WaitWatch<'a>,
     /// The latest steps, as far back as they could belong to a cycle.
     visits: Vec<Visit>,
 }
 
 impl<'d, 'a> Trail<'d, 'a> {
-    pub(crate) fn new(duties: &'d Duties<'a>, watch: Watch<'a>) -> Self {
+    pub(crate) fn new(duties: &'d Duties<'a>, watch: WaitWatch<'a>) -> Self {
         Self { duties, watch, visits: Vec::new() }
     }
 
     /// Takes a step and returns true, unless the watch skips it or the run after it is not wanted.
-    pub(crate) fn take(&mut self, step: &RunStep, is_wanted: impl FnOnce(&Watch<'a>) -> bool) -> bool {
+    pub(crate) fn take(&mut self, step: &RunStep, is_wanted: impl FnOnce(&WaitWatch<'a>) -> bool) -> bool {
         let mut next = self.watch.clone();
         let Some(taken) = next.take(step) else { return false };
         if !is_wanted(&next) {
@@ -161,7 +164,7 @@ impl<'d, 'a> Trail<'d, 'a> {
     }
 
     /// Returns true if a step leaves a world with a waiter, and time plays no part in it.
-    fn can_repeat(&self, before: &Watch<'_>, taken: &TakenStep) -> bool {
+    fn can_repeat(&self, before: &WaitWatch<'_>, taken: &TakenStep) -> bool {
         let system = self.duties.rule.system;
         let is_wait = taken.commands.is_empty();
         let reads_clock = taken.commands.iter().any(|(id, _)| system.command(*id).reads_clock());

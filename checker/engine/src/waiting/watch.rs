@@ -49,7 +49,7 @@ impl<'a> WaitingRule<'a> {
 
 /// The relation of a row, or of the world, to a rule whose premise it has met.
 #[derive(Clone, Copy, PartialEq)]
-enum Status {
+enum WaitStatus {
     /// It has waited ever since the run had this many steps.
     Waiting { since: usize },
     /// It has met a goal that it owes only once.
@@ -58,15 +58,15 @@ enum Status {
 
 /// A run in progress, with its waiters.
 #[derive(Clone)]
-pub(crate) struct Watch<'a> {
+pub(crate) struct WaitWatch<'a> {
     pub(super) rule: WaitingRule<'a>,
     pub(crate) simulation: Simulation<'a>,
     /// The number of steps taken.
     pub(super) length: usize,
-    statuses: BTreeMap<Waiter, Status>,
+    statuses: BTreeMap<Waiter, WaitStatus>,
 }
 
-impl<'a> Watch<'a> {
+impl<'a> WaitWatch<'a> {
     /// Begins in a first world.
     pub(crate) fn new(rule: WaitingRule<'a>, first: Simulation<'a>) -> Self {
         let mut watch = Self { rule, simulation: first, length: 0, statuses: BTreeMap::new() };
@@ -82,7 +82,7 @@ impl<'a> Watch<'a> {
         let taken = self.simulation.take(step).filter(|taken| taken.has_effect)?;
 
         if self.may_replace_row(&taken) {
-            self.statuses.retain(|_, status| *status == Status::Discharged);
+            self.statuses.retain(|_, status| *status == WaitStatus::Discharged);
         }
         self.length += 1;
         self.update();
@@ -97,13 +97,13 @@ impl<'a> Watch<'a> {
     /// Lists the waiters, each with the number of steps before its wait.
     pub(crate) fn waiters(&self) -> impl Iterator<Item = (&Waiter, usize)> {
         self.statuses.iter().filter_map(|(waiter, status)| match status {
-            Status::Waiting { since } => Some((waiter, *since)),
-            Status::Discharged => None,
+            WaitStatus::Waiting { since } => Some((waiter, *since)),
+            WaitStatus::Discharged => None,
         })
     }
 
     pub(crate) fn is_waiting(&self, waiter: &Waiter) -> bool {
-        matches!(self.statuses.get(waiter), Some(Status::Waiting { .. }))
+        matches!(self.statuses.get(waiter), Some(WaitStatus::Waiting { .. }))
     }
 
     /// Returns true if a condition of the rule has a value for a waiter.
@@ -139,15 +139,15 @@ impl<'a> Watch<'a> {
     }
 
     /// Returns the status in the current world. A condition that cannot be evaluated neither starts nor prolongs a wait.
-    fn next_status(&self, waiter: &Waiter) -> Option<Status> {
+    fn next_status(&self, waiter: &Waiter) -> Option<WaitStatus> {
         let body = self.rule.body;
         let before = self.statuses.get(waiter).copied();
         let ends_wait = !body.forever && !self.gives(waiter, &body.goal, false);
         if ends_wait {
-            return body.is_owed_once.then_some(Status::Discharged);
+            return body.is_owed_once.then_some(WaitStatus::Discharged);
         }
 
         let meets_premise = body.premise.as_ref().map_or(self.length == 0, |premise| self.gives(waiter, premise, true));
-        before.or(meets_premise.then_some(Status::Waiting { since: self.length }))
+        before.or(meets_premise.then_some(WaitStatus::Waiting { since: self.length }))
     }
 }

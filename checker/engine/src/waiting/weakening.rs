@@ -8,21 +8,22 @@ use selvedge_spec::ir::{Elements, Expr, ListQuery, Literal};
 
 /// The treatment of an atom: a part of a condition that is neither a connective nor a quantifier.
 #[derive(Clone, Copy)]
-pub(super) enum Atom {
+pub(super) enum AtomValue {
     Kept,
     Unknown,
     Is(bool),
 }
 
-impl Atom {
+impl AtomValue {
     pub(super) fn unknown_if(is_unknown: bool) -> Self {
         if is_unknown { Self::Unknown } else { Self::Kept }
     }
 }
 
 /// Returns a condition that holds wherever `condition` has the value `wanted`. Only its atoms are negated, and no
-/// comparison. The parts keep their order, so a test of presence still precedes what it protects.
-pub(super) fn weakened(condition: &Expr, wanted: bool, treat: &dyn Fn(&Expr) -> Atom) -> Expr {
+/// comparison. An unknown atom takes whichever value makes the result hold. The parts keep their order, so a test of
+/// presence still precedes what it protects.
+pub(super) fn weakened(condition: &Expr, wanted: bool, treat: &dyn Fn(&Expr) -> AtomValue) -> Expr {
     let join = |is_and: bool, parts: Vec<Expr>| if is_and == wanted { and(parts) } else { or(parts) };
     let each = |parts: &[Expr]| parts.iter().map(|part| weakened(part, wanted, treat)).collect();
 
@@ -41,7 +42,7 @@ pub(super) fn weakened(condition: &Expr, wanted: bool, treat: &dyn Fn(&Expr) -> 
         }
         Expr::Elements(elements)
             if let Some(query) = query_for(&elements.query, wanted)
-                && matches!(treat(&Expr::Path(elements.list.clone())), Atom::Kept) =>
+                && matches!(treat(&Expr::Path(elements.list.clone())), AtomValue::Kept) =>
         {
             let condition = weakened(&elements.condition, wanted, treat);
             Elements { query, list: elements.list.clone(), condition }.into()
@@ -61,10 +62,10 @@ pub(super) fn weakened(condition: &Expr, wanted: bool, treat: &dyn Fn(&Expr) -> 
         | Expr::Elements(_)
         | Expr::Time(_)
         | Expr::Record(..) => match treat(condition) {
-            Atom::Kept if wanted => condition.clone(),
-            Atom::Kept => negated(condition),
-            Atom::Unknown => Expr::ALWAYS,
-            Atom::Is(value) => constant(value == wanted),
+            AtomValue::Kept if wanted => condition.clone(),
+            AtomValue::Kept => negated(condition),
+            AtomValue::Unknown => Expr::ALWAYS,
+            AtomValue::Is(value) => constant(value == wanted),
         },
     }
 }

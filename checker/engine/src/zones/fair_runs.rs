@@ -24,7 +24,7 @@ use selvedge_spec::ir::RunBody;
 use std::collections::BTreeSet;
 
 /// A property of every fair run in which time passes without end.
-enum Demand<'a> {
+enum FairDemand<'a> {
     /// The run does not stay on an edge. The search for cycles treats both nodes and edges as *vertices*, and would
     /// let a run stay in any of them.
     VisitsNodes,
@@ -39,7 +39,7 @@ enum Demand<'a> {
     Duty(Duty<'a>),
 }
 
-impl Demand<'_> {
+impl FairDemand<'_> {
     fn in_node(&self, model: &TimedModel<'_>, node: &RunNode) -> Recurrence {
         match self {
             Self::VisitsNodes => Recurrence { is_request: true, is_response: true },
@@ -73,16 +73,16 @@ impl RunGraph {
     pub(super) fn demands(&self, model: &TimedModel<'_>, rule: &RunBody) -> Vec<Vec<Recurrence>> {
         let slots: BTreeSet<SlotId> =
             self.nodes.iter().flat_map(|node| model.shapes.get(node.shape).slots.clone()).collect();
-        let mut demands = vec![Demand::VisitsNodes, Demand::TimePasses, Demand::PassesConstants];
-        demands.extend(slots.into_iter().map(Demand::SlotChanges));
-        demands.extend(duties(model, rule).into_iter().map(Demand::Duty));
+        let mut demands = vec![FairDemand::VisitsNodes, FairDemand::TimePasses, FairDemand::PassesConstants];
+        demands.extend(slots.into_iter().map(FairDemand::SlotChanges));
+        demands.extend(duties(model, rule).into_iter().map(FairDemand::Duty));
 
         // Every run meets a demand without a request.
         let all = demands.iter().map(|demand| self.recurrences(model, demand));
         all.filter(|recurrences| recurrences.iter().any(|it| it.is_request)).collect()
     }
 
-    fn recurrences(&self, model: &TimedModel<'_>, demand: &Demand<'_>) -> Vec<Recurrence> {
+    fn recurrences(&self, model: &TimedModel<'_>, demand: &FairDemand<'_>) -> Vec<Recurrence> {
         let each = self.vertices().map(|vertex| match vertex {
             Vertex::Node(node) => demand.in_node(model, &self.nodes[node]),
             Vertex::Edge(edge) => demand.on_edge(model, self, &self.edges[edge]),

@@ -109,16 +109,16 @@ impl Confirmed {
 
 /// The quality of a result, best first. Paths of one kind are ordered by their number of commands.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Rank {
+enum ReplayRank {
     FailedEvaluation { commands: usize },
     Decision { commands: usize },
     NoPath,
 }
 
-fn rank(rule_result: &RuleResult) -> Rank {
+fn rank(rule_result: &RuleResult) -> ReplayRank {
     match (&rule_result.unevaluable, &rule_result.decided) {
-        (Some(path), _) => Rank::FailedEvaluation { commands: command_count(path) },
-        (None, Some(path)) => Rank::Decision { commands: command_count(path) },
-        (None, None) => Rank::NoPath,
+        (Some(path), _) => ReplayRank::FailedEvaluation { commands: command_count(path) },
+        (None, Some(path)) => ReplayRank::Decision { commands: command_count(path) },
+        (None, None) => ReplayRank::NoPath,
     }
 }

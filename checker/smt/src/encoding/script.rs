@@ -77,7 +77,7 @@ impl<'a> SmtScript<'a> {
 
     /// Adds to the script what `encode` does, unless that needs a construct without an encoding.
     pub fn attempt<T>(&mut self, encode: impl FnOnce(&mut Self) -> T) -> Option<T> {
-        // The commands can be long, so they are left out of the copy.
+        // The commands can be long, so they are left out of the copy, and then put back before the new ones.
         let commands = self.text.take();
         let earlier = self.clone();
         let result = encode(self);
@@ -231,7 +231,8 @@ impl SmtScript<'_> {
         breaks(&mut self.translator(), rule, outcome, scope)
     }
 
-    /// States that a condition has a value for some row that the step changes; `None` if it can change any number.
+    /// States that a condition has a value for some row that the step changes; `None` if the step can change
+    /// any number of rows.
     pub fn in_changed_row(&mut self, entity: EntityId, condition: &Expr, value: bool) -> Option<String> {
         in_changed_row(&mut self.translator(), entity, condition, value)
     }
@@ -249,12 +250,13 @@ impl SmtScript<'_> {
         FirstWorld { text: &mut self.text, worlds: &mut self.worlds }.start_in(worlds)
     }
 
-    /// Returns true if rounds of an outcome can be skipped, and it has an assignment with a stride.
+    /// Returns true if an outcome adds the same amount to a number each time, as in `n = n + 2`, so that a path can skip
+    /// its repetitions.
     pub fn advances_counter(&self, command: CommandId, outcome: OutcomeId) -> bool {
         advances_counter(self.places.system, &self.ignored, command, outcome)
     }
 
-    /// Adds one round of optional steps to the path.
+    /// Adds a *round* to the path: some steps in their order, each of which may be left out.
     pub fn add_round(&mut self, round: &[RoundStep]) -> Vec<SymbolicStep> {
         self.path().add_round(round)
     }

@@ -26,23 +26,23 @@ impl SumFields {
     }
 
     /// Replaces each count and sum by a new field of the entity, whose row `expr` reads as the outermost bound one.
-    pub(super) fn replace_sums(&mut self, phased: &mut System, entity: EntityId, expr: &mut Expr) {
+    pub(super) fn replace_sums(&mut self, system: &mut System, entity: EntityId, expr: &mut Expr) {
         match expr {
             Expr::Count(_) | Expr::Sum(..) => {
-                let field = add_field_for_sum(&mut phased.entities[entity.0]);
+                let field = add_field_for_sum(&mut system.entities[entity.0]);
                 let named = as_number(Expr::Path(field_path(&Root::Bound(0), field)));
                 let sum = std::mem::replace(expr, named.clone());
                 let equation = all_rows(entity, compare(Comparison::Eq, named, sum));
                 self.equations.push(equation);
             }
             Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
-                self.replace_sums(phased, entity, left);
-                self.replace_sums(phased, entity, right);
+                self.replace_sums(system, entity, left);
+                self.replace_sums(system, entity, right);
             }
-            Expr::Not(inner) | Expr::Convert(_, inner) => self.replace_sums(phased, entity, inner),
+            Expr::Not(inner) | Expr::Convert(_, inner) => self.replace_sums(system, entity, inner),
             Expr::All(chain) | Expr::Any(chain) => {
                 for part in &mut chain.parts {
-                    self.replace_sums(phased, entity, part);
+                    self.replace_sums(system, entity, part);
                 }
             }
             _ => {}

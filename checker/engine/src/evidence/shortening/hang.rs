@@ -24,7 +24,7 @@ pub(in crate::evidence) fn shortened_hang(setting: &Setting<'_>, rule: RuleId, h
 
     let (stem, cycle) = hang.run.steps.split_at(hang.stem);
     let stem = Run { first: hang.run.first, steps: stem.to_vec() };
-    let mut old_duties = Duties::default();
+    let mut old_duties = RowDuties::default();
     let (_, old_end) = effective_steps(setting, &stem, &mut |simulation| {
         old_duties.update(rule, &simulation.world);
         false
@@ -32,7 +32,7 @@ pub(in crate::evidence) fn shortened_hang(setting: &Setting<'_>, rule: RuleId, h
 
     let stands_still = cycle.is_empty() && matches!(hang.end, HangEnd::Cycle) && !setting.uses_time;
     let needed_part = &mut |run: &Run| {
-        let mut duties = Duties::default();
+        let mut duties = RowDuties::default();
         let mut is_stem = false;
         let (part, _) = effective_steps(setting, run, &mut |simulation| {
             duties.update(rule, &simulation.world);
@@ -51,28 +51,28 @@ pub(in crate::evidence) fn shortened_hang(setting: &Setting<'_>, rule: RuleId, h
 
 /// What each row owes to a rule, by its key.
 #[derive(Default, PartialEq)]
-struct Duties(BTreeMap<Value, Duty>);
+struct RowDuties(BTreeMap<Value, RowDuty>);
 
 #[derive(Clone, Copy, PartialEq)]
-enum Duty {
+enum RowDuty {
     None,
     Waiting,
     /// It has met a goal that it owes only once.
     Discharged,
 }
 
-impl Duties {
+impl RowDuties {
     /// Moves on to the next world of a run.
     fn update(&mut self, rule: RowLiveness<'_>, world: &World) {
         let mut next = BTreeMap::new();
         for row in world.rows(rule.entity) {
-            let old = self.0.get(&row.key).copied().unwrap_or(Duty::None);
-            let duty = if old == Duty::Discharged || rule.is_discharged(world, row) {
-                Duty::Discharged
-            } else if rule.waits(world, row, old == Duty::Waiting) {
-                Duty::Waiting
+            let old = self.0.get(&row.key).copied().unwrap_or(RowDuty::None);
+            let duty = if old == RowDuty::Discharged || rule.is_discharged(world, row) {
+                RowDuty::Discharged
+            } else if rule.waits(world, row, old == RowDuty::Waiting) {
+                RowDuty::Waiting
             } else {
-                Duty::None
+                RowDuty::None
             };
             next.insert(row.key.clone(), duty);
         }
@@ -80,7 +80,7 @@ impl Duties {
     }
 
     fn has_waiting_row(&self) -> bool {
-        self.0.values().any(|duty| *duty == Duty::Waiting)
+        self.0.values().any(|duty| *duty == RowDuty::Waiting)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Proves an invariant for which the proof of a liveness rule asks, such as "some fair command is enabled while a row
 //! waits". It is a goal like a rule, but has no verdict, and gets only the cheaper inferences.
 
-use super::Inference;
+use super::InvariantSearch;
 use crate::induction::claims::InductiveClaim;
 use crate::induction::proof::{GiveUp, Houdini, ProofTarget};
 use crate::induction::solver::SolverError;
@@ -10,8 +10,11 @@ use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_spec::ir::Expr;
 
 /// Adds a condition to the proved claims if it can be proved, with the invariants that it needs.
-pub(in crate::induction) fn prove_lemma(inference: &mut Inference<'_, '_>, condition: Expr) -> Result<(), SolverError> {
-    let Inference { setting, evidence, state } = inference;
+pub(in crate::induction) fn prove_lemma(
+    inference: &mut InvariantSearch<'_, '_>,
+    condition: Expr,
+) -> Result<(), SolverError> {
+    let InvariantSearch { setting, evidence, state } = inference;
     let is_known = state.proved.iter().any(|claim| claim.condition().as_ref() == Some(&condition));
     let lemma = InductiveClaim::invariant(format!("lemma {} of the ranks", state.proved.len()), condition);
     if is_known
@@ -33,7 +36,7 @@ pub(in crate::induction) fn prove_lemma(inference: &mut Inference<'_, '_>, condi
     result
 }
 
-fn infer_for_lemma<'a>(inference: &mut Inference<'_, 'a>, lemma: &InductiveClaim<'a>) -> Result<(), SolverError> {
+fn infer_for_lemma<'a>(inference: &mut InvariantSearch<'_, 'a>, lemma: &InductiveClaim<'a>) -> Result<(), SolverError> {
     let flow = ValueFlow::new(inference.setting.places);
     for breadth in [Breadth::Plain, Breadth::Pairs] {
         inference.infer_for(std::slice::from_ref(lemma), breadth, &flow)?;

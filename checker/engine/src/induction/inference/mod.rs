@@ -120,13 +120,13 @@ pub(crate) enum Guesses {
 }
 
 /// The search for the invariants that the failed rules of an induction need.
-pub(super) struct Inference<'e, 'a> {
+pub(super) struct InvariantSearch<'e, 'a> {
     setting: &'a Setting<'a>,
     evidence: &'e mut Evidence<'a>,
     state: &'e mut InductionState<'a>,
 }
 
-impl<'e, 'a> Inference<'e, 'a> {
+impl<'e, 'a> InvariantSearch<'e, 'a> {
     pub(super) fn new(evidence: &'e mut Evidence<'a>, state: &'e mut InductionState<'a>) -> Self {
         Self { setting: evidence.setting, evidence, state }
     }

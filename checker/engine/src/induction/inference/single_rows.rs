@@ -9,7 +9,7 @@
 //! 3. A brief analysis, without the invariants that were found for earlier rules.
 //! 4. Brief analyses for a smaller goal: that the counters in the rule never saturate.
 
-use super::Inference;
+use super::InvariantSearch;
 use super::polyhedra::{self, BRIEF, THOROUGH};
 use crate::induction::claims::InductiveClaim;
 use crate::induction::proof::ProofTarget;
@@ -36,7 +36,7 @@ impl<'a> RowProblem<'a> {
     }
 }
 
-impl<'a> Inference<'_, 'a> {
+impl<'a> InvariantSearch<'_, 'a> {
     /// Tries to prove each open rule about one row for which the induction has failed.
     /// Each success adds the rule and its invariants to `state.proved`, so the later rules can use them.
     pub(super) fn infer_for_single_rows(&mut self) -> Result<(), SolverError> {

@@ -10,7 +10,7 @@
 
 use super::dead_ends::DeadEnds;
 use super::deadlines::early_rows;
-use super::elimination::{Elimination, Findings, RowArguments, StuckComponent};
+use super::elimination::{Elimination, RowArguments, StuckComponent, SuffixFindings};
 use super::fairness::Assumption;
 use super::formulas::{ProofRow, Role};
 use super::questions::{Abort, QuestionBudget, RowQuestions};
@@ -26,13 +26,13 @@ use selvedge_spec::ir::{Expr, FieldId, influencing_fields};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The result of one attempt.
-pub(super) enum Attempt {
+pub(super) enum RankAttempt {
     Proved(Rank),
     /// No argument applies to these components. There are none if the solver gave up.
     Failed(Vec<StuckComponent>),
 }
 
-impl Attempt {
+impl RankAttempt {
     /// Returns this result, or that of an earlier attempt if the solver has given up.
     pub(super) fn or(self, earlier: Self) -> Self {
         if matches!(&self, Self::Failed(stuck) if stuck.is_empty()) { earlier } else { self }
@@ -69,14 +69,14 @@ pub(super) struct Attempts<'q, 'a> {
 
 impl<'a> Attempts<'_, 'a> {
     /// Makes the first attempt.
-    pub(super) fn without_facts(mut self) -> Result<Attempt, SolverError> {
+    pub(super) fn without_facts(mut self) -> Result<RankAttempt, SolverError> {
         let knowledge = self.about_own_row(any_row(), Flags::None)?;
         self.attempt(&knowledge, Flags::None)
     }
 
     /// Makes the second attempt with some guessed facts, and the third if that fails. `known_rows` are reachable, and
     /// include those of the first worlds.
-    pub(super) fn with_facts(mut self, guesses: &[Expr], known_rows: &[&Row]) -> Result<Attempt, SolverError> {
+    pub(super) fn with_facts(mut self, guesses: &[Expr], known_rows: &[&Row]) -> Result<RankAttempt, SolverError> {
         // A proof that is found here rests on none of the earlier questions.
         self.questions.clear_certificate();
         let reachable = unless_given_up(reachable_rows(self.rule, self.questions, guesses, known_rows))?;
@@ -90,7 +90,7 @@ impl<'a> Attempts<'_, 'a> {
         mut self,
         flow: &ValueFlow<'_>,
         proved_rules: &[RowLiveness<'a>],
-    ) -> Result<Attempt, SolverError> {
+    ) -> Result<RankAttempt, SolverError> {
         let waiting = ProofRow::waiting(self.rule.entity);
         let own = self.arguments(waiting, &any_row(), Flags::SmallFields, proved_rules)?;
 
@@ -140,31 +140,31 @@ impl<'a> Attempts<'_, 'a> {
     }
 
     /// Makes an attempt with the small fields as flags, and if that fails, one with the comparisons too.
-    fn attempt_and_refine(&mut self, knowledge: &Knowledge<'_>) -> Result<Attempt, SolverError> {
+    fn attempt_and_refine(&mut self, knowledge: &Knowledge<'_>) -> Result<RankAttempt, SolverError> {
         let has_comparisons = |row: &ProofRow| {
             self.flags(*row, Flags::WithComparisons).len() > self.flags(*row, Flags::SmallFields).len()
         };
         let can_refine = knowledge.rows.keys().any(has_comparisons);
 
         match self.attempt(knowledge, Flags::SmallFields)? {
-            coarse @ Attempt::Failed(_) if can_refine => {
+            coarse @ RankAttempt::Failed(_) if can_refine => {
                 Ok(self.attempt(knowledge, Flags::WithComparisons)?.or(coarse))
             }
             attempt => Ok(attempt),
         }
     }
 
-    fn attempt(&mut self, knowledge: &Knowledge<'_>, flags: Flags) -> Result<Attempt, SolverError> {
+    fn attempt(&mut self, knowledge: &Knowledge<'_>, flags: Flags) -> Result<RankAttempt, SolverError> {
         self.questions.start_budget(knowledge.budget);
         self.questions.too_late.clear();
         Ok(match unless_given_up(self.eliminate(knowledge, flags))? {
-            Some(Findings { rank, stuck }) if stuck.is_empty() => Attempt::Proved(rank),
-            Some(Findings { stuck, .. }) => Attempt::Failed(stuck),
-            None => Attempt::Failed(Vec::new()),
+            Some(SuffixFindings { rank, stuck }) if stuck.is_empty() => RankAttempt::Proved(rank),
+            Some(SuffixFindings { stuck, .. }) => RankAttempt::Failed(stuck),
+            None => RankAttempt::Failed(Vec::new()),
         })
     }
 
-    fn eliminate(&mut self, knowledge: &Knowledge<'_>, flags: Flags) -> Result<Findings, Abort> {
+    fn eliminate(&mut self, knowledge: &Knowledge<'_>, flags: Flags) -> Result<SuffixFindings, Abort> {
         let Knowledge { reachable, rows, sets, .. } = knowledge;
         let rule = self.rule;
         let flags: &BTreeMap<_, _> = &rows.keys().map(|row| (*row, self.flags(*row, flags))).collect();

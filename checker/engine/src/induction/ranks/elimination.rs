@@ -8,7 +8,7 @@ use super::dead_ends::DeadEnds;
 use super::fairness::{Assumption, Source};
 use super::formulas::{ProofRow, Role};
 use super::measures::MeasureSearch;
-use super::other_rows::{Change, has_step_that, members};
+use super::other_rows::{SetChange, has_step_that, members};
 use super::questions::{Abort, RowQuestions};
 use super::regions::{Node, Regions};
 use super::suffix::{Fact, Remainder, Suffix};
@@ -41,7 +41,7 @@ pub(super) struct StuckComponent {
 
 /// The results for the components that were examined. It is a proof if none of them is stuck.
 #[derive(Default)]
-pub(super) struct Findings {
+pub(super) struct SuffixFindings {
     pub(super) rank: Rank,
     pub(super) stuck: Vec<StuckComponent>,
 }
@@ -67,9 +67,9 @@ pub(super) struct Elimination<'p, 'a> {
 
 impl<'p> Elimination<'p, '_> {
     /// Refutes the hangs of a row that stays among the `waiting` ones, and always satisfies the formula `reachable`.
-    pub(super) fn run(mut self, waiting: &Regions<'_>, reachable: &'p str) -> Result<Findings, Abort> {
+    pub(super) fn run(mut self, waiting: &Regions<'_>, reachable: &'p str) -> Result<SuffixFindings, Abort> {
         let hang = Suffix::new(reachable).with(Fact::Never(waiting.row, self.rule.goal));
-        let mut findings = Findings::default();
+        let mut findings = SuffixFindings::default();
         self.eliminate(waiting, &waiting.nodes(), &hang, &mut findings)?;
         Ok(findings)
     }
@@ -80,7 +80,7 @@ impl<'p> Elimination<'p, '_> {
         regions: &Regions<'_>,
         nodes: &[Node],
         suffix: &Suffix<'p>,
-        findings: &mut Findings,
+        findings: &mut SuffixFindings,
     ) -> Result<(), Abort> {
         // For a helper, one stuck component ends the argument, and nobody asks for the others.
         let max_stuck = if regions.row.role == Role::Waiting { MAX_STUCK } else { 1 };
@@ -186,8 +186,8 @@ impl<'p> Elimination<'p, '_> {
         remainder: &Remainder,
         rank: &mut Rank,
     ) -> Result<Option<Fact<'p>>, Abort> {
-        if !suffix.has(Fact::SameMembers(set)) && has_step_that(Change::Leaves, set, self.questions, remainder)? {
-            if has_step_that(Change::Enters, set, self.questions, remainder)? {
+        if !suffix.has(Fact::SameMembers(set)) && has_step_that(SetChange::Leaves, set, self.questions, remainder)? {
+            if has_step_that(SetChange::Enters, set, self.questions, remainder)? {
                 return Ok(None);
             }
             rank.add(&set.text);
@@ -199,7 +199,7 @@ impl<'p> Elimination<'p, '_> {
         let with_helper = suffix.with(Fact::HasHelper(set));
         let regions = members(self.rule.system, self.questions, helper, self.flags[&helper].clone(), &with_helper)?;
         let nodes = regions.nodes();
-        let mut findings = Findings { rank: rank.clone(), stuck: Vec::new() };
+        let mut findings = SuffixFindings { rank: rank.clone(), stuck: Vec::new() };
         self.eliminate(&regions, &nodes, &with_helper, &mut findings)?;
         if !findings.stuck.is_empty() {
             return Ok(None);

@@ -63,7 +63,7 @@ impl ProofRow {
 
 /// The rows that the variables of an expression stand for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Variables {
+enum RowVariables {
     Row(RowAt),
     /// The waiting row, and then this one.
     Member(RowAt),
@@ -76,7 +76,7 @@ pub(super) struct RowFormulas<'a> {
     /// The claims that each question assumes of the world; `None` if only the waiting row is in sight.
     world_claims: Option<Vec<InductiveClaim<'a>>>,
     /// The name of the formula for each condition and its value.
-    conditions: BTreeMap<(Expr, Variables, bool), String>,
+    conditions: BTreeMap<(Expr, RowVariables, bool), String>,
     /// The name of the term for each number.
     numbers: BTreeMap<(Expr, RowAt), String>,
     /// The name for each formula that many questions have.
@@ -198,12 +198,12 @@ impl<'a> RowFormulas<'a> {
 
     /// States that a condition on a row is true.
     pub(super) fn holds(&mut self, condition: &Expr, row: RowAt) -> String {
-        self.condition(condition, true, Variables::Row(row))
+        self.condition(condition, true, RowVariables::Row(row))
     }
 
     /// States that a condition on a row is false.
     pub(super) fn fails(&mut self, condition: &Expr, row: RowAt) -> String {
-        self.condition(condition, false, Variables::Row(row))
+        self.condition(condition, false, RowVariables::Row(row))
     }
 
     pub(super) fn exists(&mut self, row: RowAt) -> String {
@@ -215,23 +215,23 @@ impl<'a> RowFormulas<'a> {
     }
 
     pub(super) fn is_member(&mut self, set: &RowSet, row: RowAt) -> String {
-        and(&[self.exists(row), self.condition(&set.condition, true, Variables::Member(row))])
+        and(&[self.exists(row), self.condition(&set.condition, true, RowVariables::Member(row))])
     }
 
     pub(super) fn is_no_member(&mut self, set: &RowSet, row: RowAt) -> String {
-        or(&[self.is_absent(row), self.condition(&set.condition, false, Variables::Member(row))])
+        or(&[self.is_absent(row), self.condition(&set.condition, false, RowVariables::Member(row))])
     }
 
     /// States that a condition has a value.
-    fn condition(&mut self, condition: &Expr, value: bool, variables: Variables) -> String {
+    fn condition(&mut self, condition: &Expr, value: bool, variables: RowVariables) -> String {
         let key = (condition.clone(), variables, value);
         if let Some(name) = self.conditions.get(&key) {
             return name.clone();
         }
 
         let scope = match variables {
-            Variables::Row(row) => self.scope(row),
-            Variables::Member(member @ RowAt { row, .. }) => {
+            RowVariables::Row(row) => self.scope(row),
+            RowVariables::Member(member @ RowAt { row, .. }) => {
                 self.scope(RowAt { row: self.waiting, ..member }).bind(row.entity, &self.step_on(row).key)
             }
         };

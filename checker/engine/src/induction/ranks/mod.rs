@@ -78,13 +78,13 @@ use crate::ledger::Proof;
 use crate::rules::RuleId;
 use crate::rules::row_liveness::RowLiveness;
 use crate::runs::RandomRuns;
-use attempts::{Attempt, Attempts};
+use attempts::{Attempts, RankAttempt};
 use dead_ends::DeadEnds;
 use elimination::StuckComponent;
 use formulas::RowFormulas;
 use observed::{guess_facts, observed_rows, waits_for_others};
 use questions::RowQuestions;
-use result::{Failure, RankSearch, lemma_for};
+use result::{RankFailure, RankSearch, lemma_for};
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_spec::interpret::has_transactions;
 use selvedge_spec::ir::{EntityId, Expr, System};
@@ -174,7 +174,7 @@ impl<'e, 'a> Ranks<'e, 'a> {
     fn seek_with_own_row(&mut self, rule: RowLiveness<'a>, effort: RankEffort) -> Result<RankSearch, SolverError> {
         self.runs.run_at_least_once();
         if rule.reads_other_rows() || self.is_futile_with_own_row(rule) {
-            return Ok(RankSearch::Failed(Failure::default()));
+            return Ok(RankSearch::Failed(RankFailure::default()));
         }
         let Some(formulas) = RowFormulas::with_own_row(self.setting.places, rule.entity, self.proved) else {
             return Ok(RankSearch::Declined);
@@ -193,7 +193,7 @@ impl<'e, 'a> Ranks<'e, 'a> {
         effort: RankEffort,
     ) -> Result<RankSearch, SolverError> {
         let first = self.attempts(rule, questions).without_facts()?;
-        if matches!(first, Attempt::Proved(_)) {
+        if matches!(first, RankAttempt::Proved(_)) {
             return Ok(RankSearch::after(first, rule, questions));
         }
 
@@ -202,7 +202,7 @@ impl<'e, 'a> Ranks<'e, 'a> {
             return Ok(RankSearch::Refuted);
         }
         if effort == RankEffort::Brief {
-            return Ok(RankSearch::after(Attempt::Failed(Vec::new()), rule, questions));
+            return Ok(RankSearch::after(RankAttempt::Failed(Vec::new()), rule, questions));
         }
 
         let observed = observed_rows(self.runs.evidence, rule);
@@ -212,7 +212,7 @@ impl<'e, 'a> Ranks<'e, 'a> {
         let known_rows: Vec<_> = first_rows.chain(observed.into_iter().flatten()).collect();
         let last = self.attempts(rule, questions).with_facts(&guesses, &known_rows)?.or(first);
 
-        if let Attempt::Failed(stuck) = &last
+        if let RankAttempt::Failed(stuck) = &last
             && self.finds_hang_among(rule, questions, stuck, &guesses)?
         {
             return Ok(RankSearch::Refuted);

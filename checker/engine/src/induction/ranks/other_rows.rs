@@ -13,7 +13,7 @@ use selvedge_spec::ir::{Expr, System};
 
 /// What a step can do to the membership of a row.
 #[derive(Clone, Copy)]
-pub(super) enum Change {
+pub(super) enum SetChange {
     Enters,
     Leaves,
 }
@@ -21,15 +21,15 @@ pub(super) enum Change {
 /// Returns false if no step of a remainder changes the membership of any row in this way. The remainder must say
 /// nothing of the helper that is not true of every row.
 pub(super) fn has_step_that(
-    change: Change,
+    change: SetChange,
     set: &RowSet,
     questions: &mut RowQuestions<'_>,
     remainder: &Remainder,
 ) -> Result<bool, Abort> {
     let any_row = ProofRow::helper(set);
     let (outside, inside) = match change {
-        Change::Enters => (any_row.before(), any_row.after()),
-        Change::Leaves => (any_row.after(), any_row.before()),
+        SetChange::Enters => (any_row.before(), any_row.after()),
+        SetChange::Leaves => (any_row.after(), any_row.before()),
     };
     let formulas = &mut questions.formulas;
     let parts = [remainder.step.clone(), formulas.is_no_member(set, outside), formulas.is_member(set, inside)];

@@ -1,6 +1,6 @@
 //! The result of the search for the rank of one rule, and what the evidence and the caller get of it.
 
-use super::attempts::Attempt;
+use super::attempts::RankAttempt;
 use super::elimination::StuckComponent;
 use super::questions::RowQuestions;
 use crate::ledger::{MissingRank, Rank};
@@ -18,12 +18,12 @@ pub(super) enum RankSearch {
     Refuted,
     /// The method does not cover the rule.
     Declined,
-    Failed(Failure),
+    Failed(RankFailure),
 }
 
 /// What failed attempts have found out.
 #[derive(Default)]
-pub(super) struct Failure {
+pub(super) struct RankFailure {
     /// The components to which no argument applies. There are none if the solver gave up, or was not asked.
     pub(super) stuck: Vec<StuckComponent>,
     /// A command that is of no use, because a deadline of it may lie beyond the end of the clock.
@@ -31,17 +31,19 @@ pub(super) struct Failure {
 }
 
 impl RankSearch {
-    pub(super) fn after(attempt: Attempt, rule: RowLiveness<'_>, questions: &RowQuestions<'_>) -> Self {
+    pub(super) fn after(attempt: RankAttempt, rule: RowLiveness<'_>, questions: &RowQuestions<'_>) -> Self {
         match attempt {
-            Attempt::Proved(rank) => Self::Proved { rank, certificate: questions.certificate(rule.name()) },
-            Attempt::Failed(stuck) => Self::Failed(Failure { stuck, too_late: questions.too_late.first().copied() }),
+            RankAttempt::Proved(rank) => Self::Proved { rank, certificate: questions.certificate(rule.name()) },
+            RankAttempt::Failed(stuck) => {
+                Self::Failed(RankFailure { stuck, too_late: questions.too_late.first().copied() })
+            }
         }
     }
 }
 
 /// Returns the claim that no row is in a dead end at which a search has failed.
 pub(super) fn lemma_for(rule: RowLiveness<'_>, search: &RankSearch) -> Option<Expr> {
-    let RankSearch::Failed(Failure { stuck, .. }) = search else { return None };
+    let RankSearch::Failed(RankFailure { stuck, .. }) = search else { return None };
     let body = not(any(stuck.iter().map(|component| component.dead_end.clone())));
 
     // In a condition of enabling, `now` is later than every deadline. An invariant cannot say that.
@@ -51,7 +53,7 @@ pub(super) fn lemma_for(rule: RowLiveness<'_>, search: &RankSearch) -> Option<Ex
     Some(Expr::Quantified { all: true, entity: rule.entity, body: body.into() })
 }
 
-impl Failure {
+impl RankFailure {
     pub(super) fn gap(&self, system: &System) -> MissingRank {
         let too_late = self.too_late.map(|timer| system.command(timer).name.text.clone());
         too_late.map_or(MissingRank::NotFound, MissingRank::DeadlineTooLate)

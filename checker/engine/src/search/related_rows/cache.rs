@@ -123,6 +123,8 @@ impl<'a> AnswerCache<'a> {
         let identities = self.identities();
         let contents = self.contents_to_test(world);
         let mut tally = QueryTally { steps: 0, exercised: self.always_exercised.clone() };
+        // `facts_hold` is exercised if there is a row, and `others_untouched` if some command leaves a row as it is. Both
+        // depend on rows that a command does not read, so no cached tally has them.
         let has_rows = identities.has_row_outside(world, &IdentitySet::default());
         let mut has_untouched_row = false;
         for group in self.groups.iter().filter(|group| scope.includes(group)) {
@@ -139,8 +141,6 @@ impl<'a> AnswerCache<'a> {
             }
         }
 
-        // Whether these two rules are exercised depends on rows that a command does not read, so no cached tally of a
-        // command has them.
         if has_rows {
             tally.exercised.insert(Builtin::FactsHold);
         }

@@ -84,6 +84,7 @@ impl ReachableRows {
             subject,
             limits,
             bound,
+            // No command is in flight.
             late: vec![0; system.entities.len()].into(),
             // Symmetry reduction is not asked for, and a large search may not turn it on by itself.
             symmetry: false,
@@ -144,8 +145,8 @@ impl ReachableRows {
     /// or moves. If its interpreter differs from this one in some step, it differs in a listed step of the same
     /// command, from the same or an earlier world.
     ///
-    /// That is so because a command's cache key decides its reply and its changes. The list has the first step for each
-    /// pair of a key in this declaration and a key in the other.
+    /// That is so because the value of a command's cache key decides its reply and its changes. The list has the first
+    /// step for each pair of such values in the two declarations.
     pub fn deciding_steps(&self, other: &System) -> impl Iterator<Item = StepAt> {
         let of_original_keys = self.first_steps.get_or_init(|| self.first_with_each_key());
         merge_sorted(of_original_keys.iter().copied(), self.first_with_each_key_pair(other))

@@ -59,7 +59,7 @@ pub(super) fn consequence_of(system: &System, (id, place, outcome): Cell) -> Con
         }
     }
 
-    let breaks_rule = |row: &ChangedRow<'_>| {
+    let breaks_rule = |row: &RowAfterChange<'_>| {
         let after = row.after(system, command, &before);
         row.rules.iter().any(|rule| rule.is_broken(&after))
     };
@@ -67,13 +67,13 @@ pub(super) fn consequence_of(system: &System, (id, place, outcome): Cell) -> Con
 }
 
 /// A row that an outcome certainly creates or changes.
-struct ChangedRow<'a> {
+struct RowAfterChange<'a> {
     root: Root,
     change: Change<'a>,
     rules: Vec<RowRule>,
 }
 
-fn changed_rows<'a>(system: &System, command: &'a Command, outcome: OutcomeId) -> Vec<ChangedRow<'a>> {
+fn changed_rows<'a>(system: &System, command: &'a Command, outcome: OutcomeId) -> Vec<RowAfterChange<'a>> {
     let outcome = command.outcome(outcome);
     // `also each` may find no row.
     let related = outcome.also.iter().map(|also| match &also.target {
@@ -86,13 +86,13 @@ fn changed_rows<'a>(system: &System, command: &'a Command, outcome: OutcomeId) -
         if let Some(root) = root
             && matches!(change.effect, Effect::Create(_) | Effect::Move(_) | Effect::Update)
         {
-            rows.push(ChangedRow { rules: row_rules(system, change.entity, &root), root, change });
+            rows.push(RowAfterChange { rules: row_rules(system, change.entity, &root), root, change });
         }
     }
     rows
 }
 
-impl ChangedRow<'_> {
+impl RowAfterChange<'_> {
     /// Returns what is known of this row after its change. Nothing is known of the others then.
     fn after<'k>(&self, system: &'k System, command: &'k Command, before: &KnownValues<'_>) -> KnownValues<'k> {
         let entity = system.entity(self.change.entity);

@@ -3,6 +3,9 @@
 //! Consecutive reports are grouped twice. Those of one *system* share a title. Within a system, those of one *check*
 //! differ only in their bound, and share a headline such as `orders, bounds small, large: holds (none left out)`.
 //!
+//! The page has the systems, then a *summary* of the checks whose headline has no sentence of its own, and last the count
+//! of the *causes*: the known faults that a caption blames for a system's hazards.
+//!
 //! A report that does not hold, or is not limited to its bound, is printed in full.
 
 use super::{Cause, Ink, Page, Style};

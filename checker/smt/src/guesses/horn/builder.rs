@@ -13,7 +13,7 @@
 use super::clauses::DeclaredChange;
 use super::draft::ClauseDraft;
 use super::scope::Scope;
-use super::translator::Translator;
+use super::translator::HornTranslator;
 use super::{ElementLimit, Formula, HornClause, Number, RowFacts, RowPart, RowTuple};
 use selvedge_spec::ir::{Change, Comparison, Expr, Target, ValueExpr};
 
@@ -21,7 +21,7 @@ use selvedge_spec::ir::{Change, Comparison, Expr, Target, ValueExpr};
 pub(super) fn violation_of_condition(tuple: &RowTuple<'_>, facts: &RowFacts, condition: &Expr) -> HornClause {
     let scope = Scope::of_invariant(tuple, &facts.limits);
     let mut draft = draft_with_facts(tuple, facts);
-    let holds = Translator { scope: &scope, draft: &mut draft }.condition(condition);
+    let holds = HornTranslator { scope: &scope, draft: &mut draft }.condition(condition);
     draft.violating(holds)
 }
 
@@ -70,7 +70,7 @@ impl<'t> GuardedStep<'t> {
     pub(super) fn into_violation_of_rule(mut self, condition: &Expr, expected: bool) -> HornClause {
         let after = self.row_after();
         let scope = self.scope.of_rule_about_step(after);
-        let holds = Translator { scope: &scope, draft: &mut self.draft }.condition(condition).has_value(expected);
+        let holds = HornTranslator { scope: &scope, draft: &mut self.draft }.condition(condition).has_value(expected);
         self.draft.violating(holds)
     }
 
@@ -91,8 +91,8 @@ impl<'t> GuardedStep<'t> {
         self.translator().row_after(change)
     }
 
-    fn translator(&mut self) -> Translator<'_> {
-        Translator { scope: &self.scope, draft: &mut self.draft }
+    fn translator(&mut self) -> HornTranslator<'_> {
+        HornTranslator { scope: &self.scope, draft: &mut self.draft }
     }
 }
 
@@ -119,7 +119,7 @@ fn draft_with_facts(tuple: &RowTuple<'_>, facts: &RowFacts) -> ClauseDraft {
 
     let scope = Scope::of_invariant(tuple, &facts.limits);
     for condition in &facts.conditions {
-        let fact = Translator { scope: &scope, draft: &mut draft }.condition(condition);
+        let fact = HornTranslator { scope: &scope, draft: &mut draft }.condition(condition);
         draft.add_known_fact(fact);
     }
     draft

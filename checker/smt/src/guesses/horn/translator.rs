@@ -15,12 +15,12 @@ use selvedge_spec::places::number;
 const EVERY_ELEMENT: Expr = Expr::ALWAYS;
 
 /// Translates the expressions of one scope, and adds their unknowns to a clause.
-pub(super) struct Translator<'a> {
+pub(super) struct HornTranslator<'a> {
     pub(super) scope: &'a Scope<'a>,
     pub(super) draft: &'a mut ClauseDraft,
 }
 
-impl Translator<'_> {
+impl HornTranslator<'_> {
     pub(super) fn condition(&mut self, condition: &Expr) -> Formula {
         match condition {
             Expr::All(parts) => Formula::All(parts.iter().map(|part| self.condition(part)).collect()),

@@ -4,7 +4,7 @@
 //! counts as 0. Of a list, the tuple has only the length and the sum. So appending `size` to a list gives `length + 1`
 //! and `sum + size`. A value without an encoding can be any number.
 
-use super::translator::{Translator, contains};
+use super::translator::{HornTranslator, contains};
 use super::{Formula, Number, RowPart};
 use crate::guesses::terms::{element, over};
 use selvedge_spec::ir::{Arithmetic, Change, Expr, FieldId, ListEdit, ListQuery, Literal, ValueExpr, entered_state};
@@ -27,7 +27,7 @@ enum FieldUpdate<'c> {
     Assigned(&'c ValueExpr),
 }
 
-impl Translator<'_> {
+impl HornTranslator<'_> {
     /// Returns the value of each variable of the row after a change.
     pub(super) fn row_after(&mut self, change: &Change<'_>) -> Vec<Number> {
         let variables = self.scope.tuple.variables.iter().enumerate();

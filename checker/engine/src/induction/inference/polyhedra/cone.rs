@@ -96,7 +96,7 @@ impl ConvexCone {
         let new_constraint = self.next_constraint();
         let half = if dot(normal, crossing) > 0 { crossing.clone() } else { negated(crossing) };
 
-        let mut part = Self { constraint_count: self.constraint_count + 1, rank: self.rank + 1, ..Self::default() };
+        let mut part = self.empty_part(self.rank + 1);
         for line in lines.iter().filter(|line| *line != crossing) {
             part.generators.lines.push(onto_boundary(normal, &half, line)?);
         }
@@ -121,7 +121,7 @@ impl ConvexCone {
         let new_constraint = self.next_constraint();
         let outside: Vec<_> = (0..rays.len()).filter(|ray| sides[*ray] < 0).collect();
 
-        let mut part = Self { constraint_count: self.constraint_count + 1, rank: self.rank, ..Self::default() };
+        let mut part = self.empty_part(self.rank);
         part.generators.lines.clone_from(lines);
         for kept in (0..rays.len()).filter(|ray| sides[*ray] >= 0) {
             work.add(WORK_PER_GENERATOR + outside.len());
@@ -140,6 +140,18 @@ impl ConvexCone {
             }
         }
         Some(part)
+    }
+
+    /// Returns a cone with one constraint more and no generators yet, but with room for the usual number of them.
+    fn empty_part(&self, rank: u32) -> Self {
+        let Generators { lines, rays } = &self.generators;
+        let room = 2 * rays.len() + 1;
+        Self {
+            generators: Generators { lines: Vec::with_capacity(lines.len()), rays: Vec::with_capacity(room) },
+            boundaries: Vec::with_capacity(room),
+            constraint_count: self.constraint_count + 1,
+            rank,
+        }
     }
 
     /// Returns true if two rays that both lie on the `shared` boundaries are adjacent, which means that no third ray

@@ -19,12 +19,17 @@ pub(super) fn combination(of_one: i128, one: &[i64], of_other: i128, other: &[i6
 /// Returns the shortest vector in the same direction, unless it is too large.
 pub(super) fn reduced(vector: &[i128]) -> Option<Vector> {
     let divisor = common_divisor(vector.iter().copied());
-    vector.iter().map(|part| if divisor > 1 { part / divisor } else { *part }.try_into().ok()).collect()
+    // `collect` into an `Option` would not know the length.
+    let mut parts = Vec::with_capacity(vector.len());
+    for part in vector {
+        parts.push(if divisor > 1 { part / divisor } else { *part }.try_into().ok()?);
+    }
+    Some(parts)
 }
 
 /// Returns the greatest common divisor, which is 0 if all numbers are.
 pub(super) fn common_divisor(numbers: impl Iterator<Item = i128>) -> i128 {
-    numbers.fold(0, greatest_common_divisor)
+    numbers.fold(0, |divisor, number| if divisor == 1 { 1 } else { greatest_common_divisor(divisor, number) })
 }
 
 pub(super) fn dot(one: &[i64], other: &[i64]) -> i128 {

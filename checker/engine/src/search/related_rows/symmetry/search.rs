@@ -1,7 +1,7 @@
 //! The parts of the search that only symmetry reduction has.
 //!
-//! A world is stored as bits (`Packed`), and renamed as a list with the number of each content. Renamed contents are
-//! cached, and one thread has to *learn* them first.
+//! A world is stored as bits (`Packed`). To be renamed, it is unpacked into the numbers of its contents. To *learn* a
+//! content is to compute and cache its renamed form, which only one thread may do.
 
 use super::{Reduction, SymmetryMode};
 use crate::search::related_rows::cache::{AnswerCache, QueryScope};
@@ -97,7 +97,8 @@ impl<'a> RelatedRows<'a> {
 
 impl Reduction<'_> {
     /// Caches everything that threads need to visit a representative: the answers in that world, and the renamed
-    /// contents that give the size of its class and the representatives of its successors.
+    /// contents that give the size of its class and the representatives of its successors. It also tests that the code
+    /// under check is symmetric.
     pub(in crate::search::related_rows) fn fill_class(
         &mut self,
         cache: &mut AnswerCache<'_>,
