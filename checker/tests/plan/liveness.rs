@@ -106,6 +106,28 @@ fn a_row_that_only_a_declared_bound_keeps_stuck_refutes_no_claim_about_all_world
 }
 
 #[test]
+fn a_bound_that_lacks_the_value_which_a_command_reads_refutes_nothing() {
+    let ends = "eventually ends under fair End: all j in Job: j in Busy leads to j in Idle;";
+    for (of_entity, claim, name) in [("", ends, "ends"), ("resettable;", "", "rows_come_back")] {
+        for bound in ["", "bound small { Job: 1; End.claim: {1}; }"] {
+            let text = format!(
+                "context jobs {{
+                    entity Job {{ key id: Int; claim: u32; {of_entity} states initial Idle, Busy; move go: Idle -> Busy; move end: Busy -> Idle; }}
+                    command Go(id: Int, n: u8) on Job[id] {{
+                        made when absent => create, set {{ claim = u32(input.n) + 500 }};
+                        began when in Idle => move go;
+                        no otherwise => keep;
+                    }}
+                    command End(id: Int, claim: u32) on Job[id] reads claim {{ ended when in Busy => move end; no otherwise => keep; }}
+                    {claim} {bound}
+                }}"
+            );
+            assert_rule(&text, name, Incomplete);
+        }
+    }
+}
+
+#[test]
 fn a_proof_counts_although_a_declared_bound_lacks_the_way_out() {
     need!(Z3);
     let report = planned(&with_items(BILL, &[PAID, "bound small { owed: {1}; amount: {1}; }"]), &Options::default());

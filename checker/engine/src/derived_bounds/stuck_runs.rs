@@ -98,7 +98,9 @@ impl StuckRun<'_> {
 
         let mut outcomes = command.answers.at(place).iter().map(|id| command.outcome(*id));
         let mut others = (0..command.inputs.len()).filter(|index| *index != command.key_input);
-        has_keys && (!outcomes.any(depends_on_input) || others.all(|index| self.has_every_value(id, index)))
+        // A command with `reads` is sent only with the values that a row has.
+        let needs_values = !command.reads.is_empty() || outcomes.any(depends_on_input);
+        has_keys && (!needs_values || others.all(|index| self.has_every_value(id, index)))
     }
 
     fn has_every_value(&self, id: CommandId, input: usize) -> bool {

@@ -9,7 +9,7 @@ use super::claims::{InductiveClaim, StepId, step_name};
 use super::refutation::{ClaimProof, refute};
 use super::solver::{SmtSolver, SolverError};
 use crate::evidence::{Evidence, Setting};
-use crate::ledger::{self, FailedInduction, InductionFailure};
+use crate::ledger::{FailedInduction, InductionFailure, Proof};
 use crate::rules::RuleId;
 use selvedge_smt::encoding::script::SmtScript;
 

@@ -193,7 +193,7 @@ fn proofs(attempt: &mut Workspace<'_, '_>, task: ProofTask<'_>) -> Result<Proofs
             infer(attempt, Guesses::Polyhedra);
         }
         Inference::Wide => {
-            attempt.apply_methods(|evidence, _, round| round <= Round::Wide && evidence.open().has_safety())
+            attempt.apply_methods(|evidence, _, round| round <= Round::Wide && evidence.open().has_safety());
         }
         Inference::None | Inference::Kept | Inference::Plain => {}
     }

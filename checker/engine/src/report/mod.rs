@@ -34,7 +34,7 @@ pub(crate) fn report(ledger: &Ledger, demand: &Demand) -> Report {
 
     match demand.main {
         Some(bound) => {
-            describe_search(&judge, ledger.search(bound).expect("the main bound is searched first"), &mut report)
+            describe_search(&judge, ledger.search(bound).expect("the main bound is searched first"), &mut report);
         }
         None => attempts::describe(&judge, &mut report),
     }

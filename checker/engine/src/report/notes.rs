@@ -1,6 +1,6 @@
 //! The remarks on a whole check.
 
-use crate::ledger::{Entry, Gaps, Ground, Judge, Ledger, Origin, declared_rule};
+use crate::ledger::{BoundSearch, Entry, Gaps, Ground, Judge, Ledger, Origin, declared_rule};
 use crate::support::numbers::grouped;
 
 pub(super) fn notes(judge: &Judge<'_>) -> Vec<String> {
@@ -51,7 +51,7 @@ pub(crate) fn row_limits_text(ledger: &Ledger) -> Option<String> {
 
 /// Says how to limit a rule to the main bound, if its search is finished and a counterexample lies elsewhere.
 fn on_paths_beyond_main_bound(judge: &Judge<'_>) -> Vec<String> {
-    let Some(main) = judge.demand.main.filter(|main| judge.ledger.search(*main).is_some_and(|it| it.is_finished()))
+    let Some(main) = judge.demand.main.filter(|main| judge.ledger.search(*main).is_some_and(BoundSearch::is_finished))
     else {
         return Vec::new();
     };
