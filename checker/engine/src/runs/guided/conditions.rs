@@ -30,6 +30,8 @@ pub(super) struct ConditionRecorder<'w> {
     context: ContextHash,
     world: &'w World,
     sightings: &'w mut Vec<Sighting>,
+    /// The number of rows that its counts and sums have visited.
+    pub(super) counted_rows: usize,
 }
 
 impl<'w> ConditionRecorder<'w> {
@@ -45,7 +47,7 @@ impl<'w> ConditionRecorder<'w> {
             ConditionContext::GuardAhead { actual, assumed } => hash(("ahead", actual, assumed)),
             ConditionContext::Rule => 0,
         };
-        Self { kind, context: ContextHash(context), world, sightings }
+        Self { kind, context: ContextHash(context), world, sightings, counted_rows: 0 }
     }
 
     /// Returns the value of a condition, or `None` if it has none. Adds a sighting for each part that is evaluated.
@@ -114,6 +116,7 @@ impl<'w> ConditionRecorder<'w> {
         match operand {
             Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => {
                 let Rows { entity, condition } = rows;
+                self.counted_rows += self.world.rows(*entity).len();
                 let mut count = 0;
                 for row in self.world.rows(*entity) {
                     let value = self.evaluate_in(self.context, condition, &scope.clone().with_bound_row(*entity, row));

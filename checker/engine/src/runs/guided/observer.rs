@@ -41,6 +41,8 @@ pub(super) struct Observer<'a> {
     /// The commands and states of the missing outcomes that only a stored number holds back; see [`Self::look_ahead`].
     behind_limits: BTreeSet<(CommandId, StateId)>,
     rows: RowObserver<'a>,
+    /// The rows that the counts and sums of dead ends have visited, and that no budget has been charged for yet.
+    pub(super) uncharged_rows: usize,
 }
 
 impl<'a> Observer<'a> {
@@ -51,6 +53,7 @@ impl<'a> Observer<'a> {
         let mut observer = Self {
             system,
             targets,
+            uncharged_rows: 0,
             goals: Vec::new(),
             behind_limits: BTreeSet::new(),
             rows: RowObserver::new(system, constants),
@@ -110,9 +113,16 @@ impl<'a> Observer<'a> {
 
         let mut raises_alarm = false;
         for target in self.targets.iter_mut().filter(|target| self.goals.contains(&target.goal)) {
-            let has_sought_value = observe_target(self.system, target, step, sightings);
-            let needs_rest = matches!(target.goal, PathGoal::DeadEnd(..));
-            if has_sought_value && target.hits < MAX_HITS && (!needs_rest || is_at_rest(self.system, step.after)) {
+            let mut recorder =
+                ConditionRecorder::new(FeatureKind::Rule, ConditionContext::Rule, &step.after.world, sightings);
+            let has_sought_value = observe_target(self.system, target, step, &mut recorder);
+
+            // A dead end has the guards within two quantifiers, which the nesting of a budget does not foresee.
+            let is_dead_end = matches!(target.goal, PathGoal::DeadEnd(..));
+            if is_dead_end {
+                self.uncharged_rows += recorder.counted_rows;
+            }
+            if has_sought_value && target.hits < MAX_HITS && (!is_dead_end || is_at_rest(self.system, step.after)) {
                 target.hits += 1;
                 raises_alarm = true;
             }
@@ -184,11 +194,11 @@ fn guards_in(command: &Command, state: Option<StateId>) -> impl Iterator<Item = 
 }
 
 /// Appends the sightings in the condition of a target. Returns true if the step gives it the sought value.
-fn observe_target(
-    system: &System,
+fn observe_target<'w>(
+    system: &'w System,
     target: &RuleTarget<'_>,
-    step: &SimulatedStep<'_, '_>,
-    sightings: &mut Vec<Sighting>,
+    step: &SimulatedStep<'w, '_>,
+    recorder: &mut ConditionRecorder<'w>,
 ) -> bool {
     let world = &step.after.world;
     // A rule over steps is evaluated for each row of the step, and one over worlds once in each new world.
@@ -198,7 +208,6 @@ fn observe_target(
         None => Vec::new(),
     };
 
-    let mut recorder = ConditionRecorder::new(FeatureKind::Rule, ConditionContext::Rule, world, sightings);
     for scope in scopes {
         if recorder.evaluate(&target.condition, &scope.at(step.after.now)) == Some(target.sought) {
             return true;

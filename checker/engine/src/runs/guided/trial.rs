@@ -130,6 +130,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             SimulatedStep { before: &world_before, taken: &taken, after: &path.end, previous_cell: path.last_cell };
         let may_reach_goal = self.observer.observe_step(&observed, sightings);
         self.budget.charge_sightings(sightings.len());
+        self.budget.charge_evaluations(std::mem::take(&mut self.observer.uncharged_rows));
 
         // A path may begin after a *leap*, which computes the row after many equal rounds of steps without taking them.
         // Its unfolded length includes these steps.

@@ -92,7 +92,12 @@ impl WorkBudget {
     pub(super) fn charge_nested_quantifiers(&mut self, before: &Simulation<'_>) {
         // A single level grows only with the number of rows, and gets no charge of its own.
         let evaluations = if self.nesting < 2 { 0 } else { before.size().saturating_pow(self.nesting) };
-        // The power can be huge. A charge of `limit` already ends the search, and leaves room for further additions.
+        self.charge_evaluations(evaluations);
+    }
+
+    /// Charges the evaluation of a condition for this many combinations of rows.
+    pub(super) fn charge_evaluations(&mut self, evaluations: usize) {
+        // The number can be huge. A charge of `limit` already ends the search, and leaves room for further additions.
         self.spent += (evaluations / EVALUATIONS_PER_WORK).min(self.limit);
     }
 }
