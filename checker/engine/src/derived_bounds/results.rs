@@ -22,7 +22,7 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
         let accepts_path = !is_about_passing_time && evidence.open().accepts_path(id);
 
         let entry = &mut evidence.ledger[id];
-        if let Some(path) = answer.path.as_ref().filter(|_| accepts_path) {
+        if accepts_path && let Some(path) = &answer.path {
             entry.path = Some(FoundPath::clone(path).with_origin(Origin::DerivedBound));
         } else if answer.is_clear() && entry.rule.kind != Kind::Builtin {
             entry.exercised += answer.exercised.min(1);

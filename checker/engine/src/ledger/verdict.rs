@@ -179,7 +179,9 @@ impl<'l> Judge<'l> {
         };
 
         let needs_proof = self.needs_proof(entry);
-        if let Some(in_main) = in_main.filter(|_| !needs_proof || is_vacuous_in_main) {
+        if (!needs_proof || is_vacuous_in_main)
+            && let Some(in_main) = in_main
+        {
             return in_main;
         }
         let is_test = !needs_proof && !entry.asks.is_coverage();

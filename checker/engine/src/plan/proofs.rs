@@ -198,7 +198,8 @@ fn proofs(attempt: &mut Workspace<'_, '_>, task: ProofTask<'_>) -> Result<Proofs
         Inference::None | Inference::Kept | Inference::Plain => {}
     }
 
-    let (evidence, prover) = (&mut *attempt.evidence, &mut attempt.solver.prover);
+    let evidence = &mut *attempt.evidence;
+    let prover = &mut attempt.solver.prover;
     let timers_advance = evidence.setting.declared_system.has_timers() && prover.proves_timers_advance(evidence);
     // After a try with the proof file alone, the caller has further ones, which explain a failure.
     if task.inference != Inference::Kept {

@@ -57,9 +57,9 @@ impl<'a> Check<'a> {
     pub(super) fn run(mut self) -> Result<Report, CommandError> {
         let overflowing = self.take_steps()?;
 
-        let mut report = match overflowing.filter(|_| self.has_proof_for_main_bound()) {
-            Some(command) => self.report_without_main_bound(command),
-            None => report_so_far(&self.ledger, &self.demand, self.options),
+        let mut report = match overflowing {
+            Some(command) if self.has_proof_for_main_bound() => self.report_without_main_bound(command),
+            _ => report_so_far(&self.ledger, &self.demand, self.options),
         };
         report.next_step = Adviser::new(self.judge(), self.options, &report).next_step();
 
@@ -146,7 +146,11 @@ impl<'a> Check<'a> {
             Workspace::new(evidence, self.plan.filter).apply_methods(|evidence, method, round| {
                 if let Some(observer) = self.plan.observer {
                     note_proof_file(evidence);
-                    let report = has_report.then(|| report_so_far(evidence.ledger, &self.demand, self.options));
+                    let report = if has_report {
+                        Some(report_so_far(evidence.ledger, &self.demand, self.options))
+                    } else {
+                        None
+                    };
                     observer(&PlanProgress { method, round: Some(round as u8), report: report.as_ref() });
                 }
                 has_report = true;
@@ -217,7 +221,7 @@ impl<'a> Check<'a> {
     pub(super) fn announce_bound(&self, name: &str) {
         if let Some(observer) = self.plan.observer {
             let has_report = !self.ledger.searches.is_empty() || !self.ledger.attempts.is_empty();
-            let report = has_report.then(|| report_so_far(&self.ledger, &self.demand, self.options));
+            let report = if has_report { Some(report_so_far(&self.ledger, &self.demand, self.options)) } else { None };
             observer(&PlanProgress { method: &format!("bound {name}"), round: None, report: report.as_ref() });
         }
     }

@@ -68,7 +68,7 @@ pub(super) fn gaps_text(entry: &Entry, attempt: &Attempt, gaps: &Gaps) -> String
     // The step that the induction cannot exclude comes first, because the user can act on it.
     let mut parts = Vec::from_iter(gaps.induction.as_ref().map(|failure| failure.description.clone()));
     let is_test = (entry.rule.kind == Kind::Builtin && !entry.claims_all_worlds) || entry.asks.is_coverage();
-    if let Some(runs) = attempt.tests().filter(|_| is_test) {
+    if is_test && let Some(runs) = attempt.tests() {
         parts.push(format!("tried {}", plural(runs.count, "random run")));
         parts.extend(runs.stop.map(|stop| stop.reason().to_owned()));
     } else {

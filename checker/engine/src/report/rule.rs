@@ -58,16 +58,20 @@ impl<'l> JudgedRule<'_, 'l> {
 
         match judgement.ground {
             Ground::Path(FoundPath { origin: Origin::Bound(bound), .. }) => {
-                (judge.demand.main != Some(*bound) || is_named(*bound)).then(|| self.within(*bound, String::new()))
+                let is_implied = judge.demand.main == Some(*bound) && !is_named(*bound);
+                if is_implied { None } else { Some(self.within(*bound, String::new())) }
             }
             Ground::Path(path) => Some(without_bound(Extent::Example, origin_text(path.origin).to_owned())),
-            Ground::FullCoverage => judge.demand.main.is_none().then(|| without_bound(Extent::Example, String::new())),
+            Ground::FullCoverage if judge.demand.main.is_some() => None,
+            Ground::FullCoverage => Some(without_bound(Extent::Example, String::new())),
             Ground::Search(bound) if is_named(bound) => Some(self.within(bound, String::new())),
             Ground::Search(bound) => {
                 let is_declared_claim = entry.rule.kind != Kind::Builtin && !entry.rule.kind.is_search();
+                if !is_declared_claim || judgement.verdict != Verdict::Holds {
+                    return None;
+                }
                 let attempt = judge.proofs(entry).err().flatten();
-                let reason = || attempt.map(|attempt| self.attempt_text(attempt)).unwrap_or_default();
-                (is_declared_claim && judgement.verdict == Verdict::Holds).then(|| self.within(bound, reason()))
+                Some(self.within(bound, attempt.map(|attempt| self.attempt_text(attempt)).unwrap_or_default()))
             }
             Ground::Proof(attempt) | Ground::Unproved(Some(attempt)) => Some(self.scope_of_attempt(attempt)),
             Ground::Unproved(None) => Some(self.unproved("the check ended before it tried a proof".to_owned())),

@@ -63,7 +63,7 @@ fn fewer_invariants(
     let suggested = needed.iter().map(|index| selection.claims[*index].clone()).collect();
     let mut solver = SmtSolver::start(setting.options, setting.started)?;
     let proved = Houdini::new(evidence, &mut solver).prove_all(suggested)?.proved;
-    Ok((proved.len() == needed.len()).then(|| conditions_of(&proved)))
+    Ok(if proved.len() == needed.len() { Some(conditions_of(&proved)) } else { None })
 }
 
 /// Lists the proved goals, the types and the facts, and then the `free` invariants, which are not costly. All count as

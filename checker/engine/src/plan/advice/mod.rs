@@ -111,7 +111,11 @@ impl<'l> Adviser<'l> {
 
     /// Doubles the room for the messages that did not fit into the main bound.
     fn raise_capacity(&self) -> Option<String> {
-        let main = self.judge.demand.main.filter(|_| self.report.verdict == Verdict::Incomplete)?;
+        if self.report.verdict != Verdict::Incomplete {
+            return None;
+        }
+
+        let main = self.judge.demand.main?;
         let system = &self.judge.ledger.declaration.lowered;
         let command = self.judge.ledger.search(main)?.command_with_full_inbox(system)?;
 
