@@ -6,7 +6,7 @@
 //! |---|---|---|
 //! | `declared_system`, `declaration` | as the user has declared them | runs, and the system under check |
 //! | `system_with_logs`, `places` | entries of logs, which are added entities | proofs |
-//! | `with_message_rows` | hidden rows | searches within a bound, and the report |
+//! | `Ledger::declaration` | hidden rows | searches within a bound, and the report |
 
 use crate::declaration::{CommandError, Declaration};
 use crate::ledger::declared_rule;
@@ -41,8 +41,6 @@ pub fn interpreter(system: &Arc<LoweredSystem>, commands: &[(CommandId, Input)])
 
 /// The inputs of all methods. None of them changes it.
 pub(crate) struct Setting<'a> {
-    /// The declaration for a search within a bound, in which messages are rows.
-    pub(crate) with_message_rows: &'a Declaration,
     /// The declaration as written.
     pub(crate) declaration: &'a Declaration,
     /// Its system.
@@ -92,7 +90,6 @@ pub(super) fn with_setting<T>(
     let first: &Vec<_> = &first.iter().map(|world| World::merge(with_logs, [world])).collect();
 
     Ok(work(&Setting {
-        with_message_rows,
         declaration,
         declared_system: system,
         system_with_logs: with_logs,

@@ -46,9 +46,9 @@ mod verdict;
 
 pub(crate) use attempt::{Attempt, RunTests, Start};
 pub(crate) use entry::{Asks, AttemptFindings, Covered, Entry, declared_rule};
-pub(crate) use gaps::{
-    ArrangementGaps, EarlyEnd, FailedInduction, Gaps, InDerivedBound, InductionFailure, MissingRank, Obstacle,
-};
+#[cfg(feature = "solver")]
+pub(crate) use gaps::FailedInduction;
+pub(crate) use gaps::{ArrangementGaps, EarlyEnd, Gaps, InDerivedBound, InductionFailure, MissingRank, Obstacle};
 pub(crate) use messages::{blocked_messages, is_merged, is_overflow};
 pub(crate) use path::{FoundPath, Origin};
 pub(crate) use proof::Proof;

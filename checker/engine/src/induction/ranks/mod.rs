@@ -148,7 +148,7 @@ impl<'e, 'a> Ranks<'e, 'a> {
 
     fn seek_rank(&mut self, rule: RowLiveness<'a>, effort: RankEffort) -> Result<RankSearch, SolverError> {
         // Within a transaction, a row may satisfy the goal or enable a command where no rule and no fairness sees it.
-        let has_hidden_worlds = has_transactions(&self.setting.with_message_rows.lowered);
+        let has_hidden_worlds = has_transactions(&self.runs.evidence.ledger.declaration.lowered);
         if has_hidden_worlds && is_changed_by_message(rule.system, rule.entity) {
             return Ok(RankSearch::Declined);
         }
