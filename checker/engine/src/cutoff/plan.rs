@@ -22,7 +22,7 @@ pub(super) enum ComputedInputs {
     Samples,
 }
 
-/// Whether the rows of a search are enough for any number.
+/// The standing of the rows of a search: enough for any number, or not.
 #[derive(Clone, Default, PartialEq)]
 pub(super) enum Cutoff {
     Known,

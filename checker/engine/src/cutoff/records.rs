@@ -12,7 +12,7 @@ use crate::rules::{Builtin, RuleId};
 /// The result for one plan. If a search with samples has run in the place of the planned one, it includes that.
 pub(super) struct SearchRecord {
     pub(super) plan: SearchPlan,
-    /// What holds for all its rules.
+    /// The gaps that all its rules share.
     pub(super) gaps: ArrangementGaps,
     /// The obstacles that concern only one rule.
     pub(super) own_obstacles: Vec<(RuleId, Obstacle)>,

@@ -1,4 +1,4 @@
-//! What the methods of one attempt share: the ledger, the open questions, and the way to get a path executed.
+//! The shared state of the methods of one attempt: the ledger, the open questions, and the way to get a path executed.
 //!
 //! Take `always positive: all a in Account: a.balance >= 0`. At first the rule is open, and a counterexample is a goal.
 //! Then either the induction adds a proof ([`Evidence::prove`]), or a method proposes a run. That run counts once

@@ -23,7 +23,7 @@ pub(crate) struct Prover<'a> {
     failure: Option<SolverError>,
 }
 
-/// What is lost if the solver fails.
+/// The work that is lost if the solver fails.
 #[derive(Clone, Copy)]
 enum ProverTask {
     Induction,

@@ -49,7 +49,7 @@ pub(in crate::evidence) fn shortened_hang(setting: &Setting<'_>, rule: RuleId, h
     Hang { run, stem, ..hang }
 }
 
-/// What each row owes to a rule, by its key.
+/// The duty of each row to a rule, by its key.
 #[derive(Default, PartialEq)]
 struct RowDuties(BTreeMap<Value, RowDuty>);
 

@@ -47,7 +47,7 @@ enum Flags {
     WithComparisons,
 }
 
-/// What some attempts share.
+/// The shared state of some attempts.
 struct Knowledge<'k> {
     /// A formula that is true of the waiting row in every reachable world.
     reachable: String,
