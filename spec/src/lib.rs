@@ -59,6 +59,8 @@ pub mod export {
 pub use analysis::Range;
 #[cfg(feature = "tools")]
 pub use analysis::guard_may_hold;
+#[cfg(feature = "checks")]
+pub use analysis::{BoundSketch, SketchedKeys};
 pub use code::Code;
 pub use diagnostics::{Diagnostic, Sink, Spans, render_plain, render_plain_lex_error};
 #[cfg(feature = "render")]

@@ -149,7 +149,12 @@ pub fn greatest_common_divisor(one: i128, other: i128) -> i128 {
     let mut divisor = one.saturating_abs();
     let mut rest = other.saturating_abs();
     while rest != 0 && divisor != 1 {
-        (divisor, rest) = (rest, divisor % rest);
+        // A division of 64 bits is several times faster.
+        let remainder = match (u64::try_from(divisor), u64::try_from(rest)) {
+            (Ok(divisor), Ok(rest)) => (divisor % rest).into(),
+            _ => divisor % rest,
+        };
+        (divisor, rest) = (rest, remainder);
     }
     divisor
 }

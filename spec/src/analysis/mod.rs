@@ -43,6 +43,8 @@ mod value_exprs;
 mod views;
 mod wire_names;
 
+#[cfg(feature = "checks")]
+pub use bounds::{BoundSketch, SketchedKeys};
 #[cfg(feature = "tools")]
 pub use exhaustiveness::guard_may_hold;
 #[cfg(feature = "checks")]

@@ -53,17 +53,18 @@ pub(super) const BASES: [(&str, Type); 5] = [
 ];
 
 impl<'a> GlobalScope<'a> {
-    pub(super) fn new(context: &Context, poisoned: NameSet, sink: &'a Sink) -> Self {
-        let mut scope = Self {
+    /// Creates a scope in which nothing is declared.
+    pub(super) fn without_names(poisoned: NameSet, sink: &'a Sink) -> Self {
+        Self {
             sink,
-            machine: context.machine.clone(),
+            machine: None,
             actors: DeclarationMap::default(),
             types: DeclarationMap::default(),
             entities: DeclarationMap::default(),
             errors: DeclarationMap::default(),
             events: DeclarationMap::default(),
             state_types: Vec::new(),
-            duration: TypeId(context.service_types()),
+            duration: TypeId(0),
             uses_duration: Cell::new(false),
             poisoned: RefCell::new(poisoned),
             comparisons_left: Cell::new(MAX_COMPARISONS),
@@ -72,8 +73,13 @@ impl<'a> GlobalScope<'a> {
             keyless: RefCell::default(),
             incomplete: RefCell::default(),
             references: RefCell::default(),
-        };
+        }
+    }
 
+    pub(super) fn new(context: &Context, poisoned: NameSet, sink: &'a Sink) -> Self {
+        let mut scope = Self::without_names(poisoned, sink);
+        scope.machine.clone_from(&context.machine);
+        scope.duration = TypeId(context.service_types());
         scope.actors = scope.declarations("actor", &mut context.actors.iter().map(|decl| &decl.name), ActorId);
         scope.entities = scope.declarations("entity", &mut context.entities.iter().map(|decl| &decl.name), EntityId);
         scope.add_state_types(context);

@@ -33,6 +33,9 @@ pub(crate) enum DomainDecl {
     Set(SpanId, Vec<(SpanId, Option<ConstantDecl>)>),
     /// `up to 2 of {"a", "b"}`: lists with at most so many elements.
     Lists(SpanId, i64, Box<DomainDecl>),
+    /// The values that a tool has chosen, which no text spells.
+    #[cfg_attr(not(feature = "checks"), expect(dead_code))]
+    Resolved(SpanId, Vec<Option<crate::ir::Literal>>),
 }
 
 /// A value in a bound.

@@ -2,7 +2,6 @@
 
 use super::Unexportable;
 use super::lists::MAX_ELEMENTS;
-use super::literals;
 use super::lower::LoweringScope;
 use super::symbolic::{RowRef, RowSelector, STATE, Sum, Term, Test};
 use crate::analysis::Range;
@@ -57,7 +56,7 @@ impl LoweringScope<'_> {
     /// Translates an operand that is compared with an integer. Such operands are integers, not ordinals.
     pub(super) fn amount(&self, value: &Expr) -> Result<Term, Unexportable> {
         match value {
-            Expr::Literal(literal) => match literals::base(literal) {
+            Expr::Literal(literal) => match literal.base() {
                 Literal::Int(amount) if (-MOST..=MOST).contains(amount) => Ok(Term::Amount(*amount)),
                 _ => Err(self.refuse("an amount beyond 32 bits")),
             },
@@ -123,7 +122,7 @@ impl LoweringScope<'_> {
                 )
             }
             Expr::Sum(..) => values.combine(Arithmetic::Mul, rows),
-            Expr::Literal(literal) => match literals::base(literal) {
+            Expr::Literal(literal) => match literal.base() {
                 Literal::Int(value) => Some(Range::only(*value)),
                 _ => None,
             },

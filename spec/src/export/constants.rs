@@ -113,7 +113,7 @@ impl<'a> Constants<'a> {
     /// # Panics
     /// Panics if the literal does not occur in the bounded system.
     pub(super) fn get(&self, literal: &Literal) -> &Constant {
-        let literal = literals::base(literal);
+        let literal = literal.base();
         let sort = sort(literal);
         let position = self.literals[&sort].iter().position(|known| known.compare(literal).is_eq());
         &self.named[&sort][position.expect("every literal of the system was visited")]
@@ -121,7 +121,7 @@ impl<'a> Constants<'a> {
 
     /// A constant with its parts. `None` if it contains JSON, or a list of anything but single values.
     pub(super) fn value(&self, literal: Option<&Literal>) -> Option<Symbolic> {
-        let parts: Option<_> = match literal.map(literals::base) {
+        let parts: Option<_> = match literal.map(Literal::base) {
             None => return Some(Symbolic::Nothing),
             Some(Literal::Record(_, fields)) => fields.iter().map(|field| self.value(field.as_ref())).collect(),
             Some(Literal::List(items)) => {

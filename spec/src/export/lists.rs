@@ -1,9 +1,9 @@
 //! Lists and sets of single values. Each has one column for each element that it can hold. The elements fill the first
 //! columns, those of a set in ascending order, so that equal lists are equal columns.
 
+use super::Unexportable;
 use super::lower::LoweringScope;
 use super::symbolic::{Symbolic, Term, Test};
-use super::{Unexportable, literals};
 use crate::analysis::{Range, longest_list};
 use crate::ir::{Arithmetic, Bound, Comparison, Elements, ListEdit, ListQuery, Literal, System, ValueExpr};
 
@@ -31,7 +31,7 @@ pub(super) fn capacity(system: &System, bound: &Bound, integers: Range) -> Resul
 }
 
 fn length(literal: &Literal) -> usize {
-    match literals::base(literal) {
+    match literal.base() {
         Literal::List(items) => items.len(),
         Literal::Record(_, fields) => fields.iter().flatten().map(length).max().unwrap_or(0),
         _ => 0,

@@ -27,19 +27,11 @@ pub(super) fn visit(system: &System, bound: &Bound, found: &mut impl FnMut(&Lite
 
 /// Visits the constants in a value of a bound. JSON values are not exported.
 fn scalars(literal: &Literal, found: &mut impl FnMut(&Literal)) {
-    match base(literal) {
+    match literal.base() {
         Literal::Record(_, fields) => fields.iter().flatten().for_each(|field| scalars(field, found)),
         Literal::List(items) => items.iter().for_each(|item| scalars(item, found)),
         Literal::Json(_) => {}
         scalar => found(scalar),
-    }
-}
-
-/// Unwraps the constant of a newtype.
-pub(super) fn base(literal: &Literal) -> &Literal {
-    match literal {
-        Literal::Newtype(_, inner) => base(inner),
-        other => other,
     }
 }
 

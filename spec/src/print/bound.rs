@@ -13,9 +13,7 @@ impl Printer<'_> {
 
     /// Formats an entry for each input to which `domain` gives values. Inputs with the same name share one if they have
     /// the same values.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn input_entries(&self, domain: &dyn Fn(CommandId, usize) -> Option<String>) -> Vec<String> {
+    pub(crate) fn input_entries(&self, domain: &dyn Fn(CommandId, usize) -> Option<String>) -> Vec<String> {
         let mut by_name: BTreeMap<&str, Vec<_>> = BTreeMap::new();
         for (id, command) in self.system.commands.iter().enumerate() {
             for (index, input) in command.inputs.iter().enumerate().filter(|(index, _)| *index != command.key_input) {

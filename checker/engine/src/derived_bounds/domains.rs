@@ -1,16 +1,15 @@
-//! The keys and the values of a derived bound, and their text.
+//! The keys and the values of a derived bound.
 //!
 //! They are collected from runs. After `Pay(order 7, amount 30)`, the bound has the key 7 for `Order` and the value 30
-//! for `amount`. [`Domains::fill_gaps`] has to supply what no run has used before the bound is written.
+//! for `amount`. [`Domains::fill_gaps`] has to supply what no run has used.
 
-use super::value_text::value_text;
 use crate::simulation::{RunStep, declared_rows};
 use crate::support::random::Rng;
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RunBody, System, Type, TypeKind};
 use selvedge_spec::places::sort_of;
-use selvedge_spec::print::Printer;
 use selvedge_spec::values::nth;
+use selvedge_spec::{BoundSketch, SketchedKeys};
 use std::collections::BTreeSet;
 
 /// The maximum number of keys that are collected for an entity. A declaration can number its rows without end.
@@ -25,7 +24,7 @@ pub(super) struct Domains<'a> {
     inputs: Vec<Vec<BTreeSet<Option<Value>>>>,
 }
 
-/// Returns true for a Boolean or an enum. A bound tries all values of such an input, unless its text lists some.
+/// Returns true for a Boolean or an enum. A bound tries all values of such an input, unless it lists some.
 pub(super) fn has_few_values(system: &System, input: &Field) -> bool {
     matches!(&input.ty, Type::Named(id) if matches!(system.type_def(*id).kind, TypeKind::Enum(_)))
         || input.ty == Type::Bool
@@ -133,33 +132,24 @@ impl<'a> Domains<'a> {
         Some(RunStep::Command(CommandId(index), Input(values)))
     }
 
-    /// Writes the entries of the bound.
-    pub(super) fn text(&self) -> String {
+    pub(super) fn sketch(&self) -> BoundSketch {
         let system = self.system;
-        let mut entries = Vec::new();
-        for (entity, keys) in system.entities.iter().zip(&self.keys) {
-            let keys: Vec<_> = keys.iter().map(|key| value_text(system, &entity.key.ty, key)).collect();
-            entries.push(format!("{}: {{{}}};", entity.name, keys.join(", ")));
+        let mut sketch = BoundSketch::default();
+        for (id, (entity, keys)) in system.entities.iter().zip(&self.keys).enumerate() {
+            let keys = keys.iter().map(|key| key.to_literal(system, &entity.key.ty));
+            sketch.keys.insert(EntityId(id), SketchedKeys::Listed(keys.collect()));
         }
 
-        entries.extend(Printer::new(system).input_entries(&|id, index| self.text_of_input(id, index)));
-        entries.join(" ")
-    }
-
-    /// Writes the values of one input of a command; `None` if it needs no entry.
-    fn text_of_input(&self, id: CommandId, index: usize) -> Option<String> {
-        let command = self.system.command(id);
-        let input = &command.inputs[index];
         // A message brings its inputs, and a small type has all its values by default.
-        if command.from.is_some() || has_few_values(self.system, input) {
-            return None;
+        for (id, command) in system.commands.iter().enumerate().filter(|(_, command)| command.from.is_none()) {
+            for (index, (input, values)) in command.inputs.iter().zip(&self.inputs[id]).enumerate() {
+                if index != command.key_input && !has_few_values(system, input) {
+                    let values = values.iter().map(|value| Some(value.as_ref()?.to_literal(system, &input.ty)));
+                    sketch.inputs.insert((CommandId(id), index), values.collect());
+                }
+            }
         }
-
-        let texts = self.inputs[id.0][index].iter().map(|value| match value {
-            Some(value) => value_text(self.system, &input.ty, value),
-            None => "none".to_owned(),
-        });
-        Some(texts.collect::<Vec<_>>().join(", "))
+        sketch
     }
 }
 

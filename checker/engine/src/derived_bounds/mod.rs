@@ -1,11 +1,11 @@
 //! Bounds that the checker adds to a declaration, and what a search within one shows beyond it.
 //!
-//! A *derived* bound is written as text, such as `bound derived { Seat: 2; }`, and parsed like a declared one. Each of
+//! A *derived* bound is one that a user could declare, such as `bound derived { Seat: 2; }`. Each of
 //! its runs is a real run, so its paths count. That a rule holds in it proves nothing, except as `exhaustive` explains.
 //!
 //! | module | job |
 //! |---|---|
-//! | `of_runs`, `example_runs`, `domains`, `value_text`, `counters` | bounds for liveness rules, with the values of random runs |
+//! | `of_runs`, `example_runs`, `domains`, `counters` | bounds for liveness rules, with the values of random runs |
 //! | `stuck_runs` | tells whether a row that makes no progress may do so only because of a bound, also a declared one |
 //! | `exhaustive` | tells whether a bound has every run of a row |
 //! | `results` | takes the paths and the proofs from a search within a bound |
@@ -19,7 +19,6 @@ mod exhaustive;
 mod of_runs;
 mod results;
 mod stuck_runs;
-mod value_text;
 
 pub(crate) use counters::endless_counters;
 pub use default::with_derived_bound;
@@ -33,31 +32,31 @@ use crate::evidence::{Evidence, Setting};
 use crate::ledger::BoundResult;
 use exhaustive::has_every_run;
 use selvedge_report::declaration::{with_bound, with_system};
+use selvedge_spec::BoundSketch;
 use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, RuleOrigin, System, Type};
 use selvedge_spec::print::Printer;
 use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
 
 /// The maximum number of rows of an entity in a bound whose values the analysis derives.
-pub(crate) const MAX_SMALL_ROWS: usize = 3;
+pub(crate) const MAX_SMALL_ROWS: u8 = 3;
 
-/// A bound that is not parsed yet. Parsing takes about as long as reading the declaration, so it waits until the
-/// search.
+/// A bound for liveness rules that the analysis has yet to complete. Most are never searched.
 #[derive(PartialEq)]
-pub(crate) struct BoundSketch {
-    entries: String,
+pub(crate) struct PlannedBound {
+    sketch: BoundSketch,
     /// The condition at which clients stop sending the commands that are not fair.
     last_world: Option<Expr>,
 }
 
-impl BoundSketch {
+impl PlannedBound {
     pub(crate) fn bound(&self, setting: &Setting<'_>) -> Option<DerivedBound> {
-        let mut derived = with_entries(setting, &self.entries)?;
+        let mut derived = DerivedBound::new(setting, self.sketch.clone())?;
         let Some(clients_stop) = &self.last_world else { return Some(derived) };
 
         // Clients stop at the `until` of a bound. A rule says that some run gets there.
         let mut system = System::clone(&derived.declaration.system);
-        derived.clients_stop = Some(Printer::new(&system).expr(clients_stop));
+        derived.clients_stop = Some(clients_stop.clone());
         system.rules.push(Rule {
             name: Name { text: Rule::until_name(&derived.bound().name), at: system.name.at },
             docs: String::new(),
@@ -71,16 +70,30 @@ impl BoundSketch {
     }
 }
 
-/// A bound as text, and the declaration that has it as its last.
+/// A bound, and the declaration that has it as its last.
 pub(crate) struct DerivedBound {
-    /// The text between the braces.
-    entries: String,
-    /// The condition of its `until`, which the text lacks.
-    clients_stop: Option<String>,
+    sketch: BoundSketch,
+    /// The condition of its `until`.
+    clients_stop: Option<Expr>,
     pub(crate) declaration: Declaration,
 }
 
 impl DerivedBound {
+    /// Adds a bound with the delays and skews that the check assumes. Returns `None` if the analysis refuses it, or if
+    /// the check assumes first rows, which need the keys of their own bound.
+    fn new(setting: &Setting<'_>, sketch: BoundSketch) -> Option<Self> {
+        if setting.bound.is_some_and(|bound| !bound.start.is_empty()) {
+            return None;
+        }
+
+        let mut name = "derived".to_owned();
+        while setting.declared_system.bounds.iter().any(|bound| bound.name.text == name) {
+            name.push('_');
+        }
+        let declaration = with_bound(setting.declaration, &name, &sketch, setting.bound)?;
+        Some(Self { sketch, clients_stop: None, declaration })
+    }
+
     pub(crate) fn bound(&self) -> &Bound {
         self.declaration.lowered.bounds.last().expect("one was added")
     }
@@ -100,13 +113,15 @@ impl DerivedBound {
 
         // A declared `until` must be reached.
         let is_reached = result.answer(&Rule::until_name(name)).is_some_and(|answer| answer.path.is_some());
-        Some(if is_reached { self.entries_with_until() } else { self.entries.clone() })
+        Some(if is_reached { self.entries_with_until() } else { self.sketch.text(&self.declaration.system) })
     }
 
     fn entries_with_until(&self) -> String {
+        let system = &self.declaration.system;
+        let entries = self.sketch.text(system);
         match &self.clients_stop {
-            Some(end) => format!("{} until {end};", self.entries),
-            None => self.entries.clone(),
+            Some(end) => format!("{entries} until {};", Printer::new(system).expr(end)),
+            None => entries,
         }
     }
 
@@ -116,46 +131,25 @@ impl DerivedBound {
     }
 }
 
-/// Adds a bound with some entries, and with the delays and skews that the check assumes. Returns `None` if they are
-/// invalid, or if the check assumes first rows, which need the keys of their own bound.
-fn with_entries(setting: &Setting<'_>, entries: &str) -> Option<DerivedBound> {
-    if setting.bound.is_some_and(|bound| !bound.start.is_empty()) {
-        return None;
-    }
-
-    let mut name = "derived".to_owned();
-    while setting.declared_system.bounds.iter().any(|bound| bound.name.text == name) {
-        name.push('_');
-    }
-    Some(DerivedBound {
-        declaration: with_bound(setting.declaration, &bound_text(&name, entries), setting.bound)?,
-        entries: entries.to_owned(),
-        clients_stop: None,
-    })
-}
-
 /// Writes the declaration of a bound.
 pub(crate) fn bound_text(name: &str, entries: &str) -> String {
     if entries.is_empty() { format!("bound {name} {{}}") } else { format!("bound {name} {{ {entries} }}") }
 }
 
 /// Returns a bound with this many rows of the entities that matter to the open rules. The analysis derives the rest.
-pub(crate) fn small_bound(evidence: &Evidence<'_>, rows: usize) -> Option<DerivedBound> {
+pub(crate) fn small_bound(evidence: &Evidence<'_>, rows: u8) -> Option<DerivedBound> {
+    let with_rows = |entities: &[EntityId]| {
+        DerivedBound::new(evidence.setting, BoundSketch::with_rows(entities.iter().copied(), rows))
+    };
     // An entity without an entry gets as few keys as its type allows.
     if rows == 1 {
-        return with_entries(evidence.setting, "");
+        return with_rows(&[]);
     }
 
-    let mut entries = Vec::new();
-    for entity in contending_entities(evidence) {
-        let entry = format!("{}: {rows};", evidence.setting.declared_system.entity(entity).name);
-        // The type of the key may have fewer values.
-        let is_valid = with_entries(evidence.setting, &entry).is_some();
-        if is_valid {
-            entries.push(entry);
-        }
-    }
-    if entries.is_empty() { None } else { with_entries(evidence.setting, &entries.join(" ")) }
+    // The type of a key may have fewer values.
+    let mut entities = Vec::from_iter(contending_entities(evidence));
+    entities.retain(|entity| with_rows(&[*entity]).is_some());
+    if entities.is_empty() { None } else { with_rows(&entities) }
 }
 
 /// Lists the entities that get several rows: those that the undecided rules read, without the targets of their

@@ -9,12 +9,13 @@
 use super::counters::counter_beyond;
 use super::domains::Domains;
 use super::example_runs::{last_step, run_through, run_to_effect};
-use super::{BoundSketch, DerivedBound};
+use super::{DerivedBound, PlannedBound};
 use crate::entity_reads::EntityReads;
 use crate::rules::compiled::sent_for_certain;
 use crate::runs::RandomRuns;
 use crate::simulation::{Run, RunStep};
 use crate::support::random::Rng;
+use selvedge_spec::BoundSketch;
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{CommandId, Fairness, Rule, RuleBody, RunBody, System, Type, TypeKind};
 use std::collections::BTreeSet;
@@ -63,26 +64,22 @@ impl<'a> Samples<'a> {
     }
 
     /// Describes the bound that has all commands, and in which clients never stop.
-    fn with_all_commands(&self) -> BoundSketch {
-        BoundSketch { entries: self.domains.text(), last_world: None }
+    fn with_all_commands(&self) -> PlannedBound {
+        PlannedBound { sketch: self.domains.sketch(), last_world: None }
     }
 
     /// Describes the bound that has only some commands, and in which clients do not count far beyond the runs.
-    fn with_commands(&self, system: &System, commands: &BTreeSet<CommandId>) -> BoundSketch {
-        let left_out = all_commands(system).filter(|id| !commands.contains(id));
-        let left_out: Vec<_> = left_out.map(|id| system.command(id).name.as_str()).collect();
-        let mut entries = self.domains.text();
-        if !left_out.is_empty() {
-            entries += &format!(" without {};", left_out.join(", "));
-        }
+    fn with_commands(&self, system: &System, commands: &BTreeSet<CommandId>) -> PlannedBound {
+        let without = all_commands(system).filter(|id| !commands.contains(id)).collect();
+        let sketch = BoundSketch { without, ..self.domains.sketch() };
 
         let of_clients = commands - &sent_for_certain(system, is_unlimited);
         let clients_stop_at = counter_beyond(system, &of_clients, &self.worlds);
-        BoundSketch { entries, last_world: clients_stop_at }
+        PlannedBound { sketch, last_world: clients_stop_at }
     }
 }
 
-/// Derives a bound for all liveness rules, and one with second rows; none if their values cannot be written.
+/// Derives a bound for all liveness rules, and one with second rows; none if the analysis refuses them.
 pub(crate) fn joint_bounds(runs: &mut RandomRuns<'_, '_>) -> Vec<DerivedBound> {
     let bodies = runs.setting.declared_system.rules.iter().filter(|rule| is_unlimited(rule)).map(|rule| &rule.body);
     let rules = bodies.filter_map(|body| if let RuleBody::Run(body) = body { Some(body) } else { None });
@@ -96,7 +93,7 @@ pub(crate) fn joint_bounds(runs: &mut RandomRuns<'_, '_>) -> Vec<DerivedBound> {
 }
 
 /// Derives bounds of growing size for one rule. Each has every run of its predecessor.
-pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBody) -> Vec<BoundSketch> {
+pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBody) -> Vec<PlannedBound> {
     let system = runs.setting.declared_system;
     let samples = Samples::new(runs, vec![rule]);
 

@@ -17,7 +17,7 @@ pub(super) fn stored_instants(world: &World) -> Vec<&Value> {
 }
 
 /// Returns the number of elements in all lists.
-pub(super) fn stored_elements(world: &World) -> usize {
+pub(crate) fn stored_elements(world: &World) -> usize {
     field_values(world).map(|value| if let Value::List(elements) = value { elements.len() } else { 0 }).sum()
 }
 

@@ -1,7 +1,7 @@
 //! Declarations that the checker derives from that of the user.
 
-use super::statement::token_length;
-use super::{Declaration, Lints};
+use super::Declaration;
+use selvedge_spec::BoundSketch;
 use selvedge_spec::ir::LoweredSystem;
 use selvedge_spec::ir::{Bound, Rule, System};
 use std::sync::Arc;
@@ -37,28 +37,18 @@ pub fn with_rules(declaration: &Declaration, is_kept: &dyn Fn(&Rule) -> bool) ->
     with_system(declaration, system.with_messages())
 }
 
-/// Appends a bound, given as source text, with the delays and skews of `timing`. Returns `None` if the text is invalid.
+/// Appends a bound, with the delays and skews of `timing`. Returns `None` if the analysis refuses it.
 #[must_use]
-pub fn with_bound(declaration: &Declaration, bound: &str, timing: Option<&Bound>) -> Option<Declaration> {
-    // A bound can only be analysed in its declaration. It is inserted after the opening brace, as the first bound.
-    let mut rest = declaration.text_from(declaration.system.name.at);
-    while !rest.starts_with('{') {
-        rest = rest.get(token_length(rest).max(1)..)?;
-    }
-    let inside = declaration.text.len() - rest.len() + 1;
-    let text = format!("{} {bound} {}", &declaration.text[..inside], &declaration.text[inside..]);
-    let extended = Declaration::analyse(&declaration.path, &text, false, Lints::Ignore).ok()?;
-
-    // Reports quote the text that the user has. So the extended text supplies only the bound, and the start of the
-    // clock, which the instants in a bound can move.
-    let mut system = System::clone(&declaration.system);
-    let mut added = extended.system.bounds.first()?.clone();
-    added.name.at = system.name.at;
-    if let Some(timing) = timing {
+pub fn with_bound(
+    declaration: &Declaration,
+    name: &str,
+    sketch: &BoundSketch,
+    timing: Option<&Bound>,
+) -> Option<Declaration> {
+    let mut system = sketch.added_to(&declaration.system, name)?;
+    if let Some((added, timing)) = system.bounds.last_mut().zip(timing) {
         added.delay.clone_from(&timing.delay);
         added.skew.clone_from(&timing.skew);
     }
-    system.bounds.push(added);
-    system.clock_start = extended.system.clock_start;
     Some(with_system(declaration, system.with_messages()))
 }

@@ -15,7 +15,7 @@ enum Ending {
 
 impl Declaration {
     /// Returns the text from a span to the end of the file. A span without a position gives the whole text.
-    pub(super) fn text_from(&self, at: SpanId) -> &str {
+    fn text_from(&self, at: SpanId) -> &str {
         // Lines count from 1. Columns count characters, from 0.
         let (line, column) = self.positions.get(at.0 as usize).copied().unwrap_or((1, 0));
         let line_start: usize = self.text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
@@ -70,6 +70,6 @@ fn tokens(mut text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the length of the comment or the string with which a text begins, or else of its first character.
-pub(super) fn token_length(text: &str) -> usize {
+fn token_length(text: &str) -> usize {
     source::opaque_length(text).max(text.chars().next().map_or(0, char::len_utf8))
 }

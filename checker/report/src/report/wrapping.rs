@@ -16,6 +16,11 @@ pub fn at_spaces(width: usize) -> Options<'static> {
 /// too long stays whole.
 #[must_use]
 pub fn wrap_words(line: &str, width: usize, further_indent: usize) -> String {
+    // A path can have millions of short lines. No character has more columns than bytes.
+    if line.len() <= width && !line.contains('\n') && !line.ends_with(' ') {
+        return line.to_owned();
+    }
+
     let words = line.trim_start_matches(' ');
     let first_indent = &line[..line.len() - words.len()];
     let further_indent = " ".repeat(further_indent);

@@ -9,7 +9,7 @@
 //!
 //! A condition that reads a new stored field has no translation, and gives a [`Gap`].
 
-use super::{Gap, TranslatedPath, Translator, base};
+use super::{Gap, TranslatedPath, Translator};
 use crate::diff::logic::{FALSE, all, any, compare, compute, constant, negated_unless, not, some_row};
 use crate::diff::type_likeness::Likeness;
 use selvedge_spec::ir::{Comparison, Elements, Expr, ListQuery, Rows, Time, Type};
@@ -44,7 +44,7 @@ impl Translator<'_> {
     /// Translates an atom or a number.
     pub(in crate::diff) fn operand(&self, operand: &Expr) -> Result<Expr, Gap> {
         Ok(match operand {
-            Expr::Literal(literal) => Expr::Literal(base(literal).clone()),
+            Expr::Literal(literal) => Expr::Literal(literal.base().clone()),
             Expr::Path(path) => Expr::Path(self.read_value(path)?.path),
             Expr::Convert(_, inner) => self.operand(inner)?,
             Expr::Arithmetic(operator, left, right) => compute(*operator, self.operand(left)?, self.operand(right)?),

@@ -123,7 +123,7 @@ impl<'a> Translator<'a> {
 
     /// Translates a constant that stands for a value of an old type.
     pub(super) fn literal(&self, literal: &Literal, old: &Type) -> Result<Literal, Gap> {
-        let Literal::Variant(id, index) = base(literal) else { return Ok(base(literal).clone()) };
+        let Literal::Variant(id, index) = literal.base() else { return Ok(literal.base().clone()) };
         let system = self.versions.old;
         if let (Type::Named(old_id), Some(TypeKind::Enum(old_variants)), TypeKind::Enum(variants)) =
             (system.underlying_type(old), system.underlying_kind(old), &self.source.type_def(*id).kind)
@@ -203,9 +203,4 @@ impl<'a> Translator<'a> {
     pub(super) fn other_type(&self, ty: &Type) -> Gap {
         Gap::Unknown(format!("the type `{}`", selvedge_spec::print::Printer::new(self.source).ty(ty)))
     }
-}
-
-/// Unwraps the constant of a newtype.
-fn base(literal: &Literal) -> &Literal {
-    if let Literal::Newtype(_, inner) = literal { base(inner) } else { literal }
 }

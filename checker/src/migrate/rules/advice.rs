@@ -3,11 +3,12 @@
 use super::RuleClaims;
 use crate::migrate::bounds::BoundChoice;
 use crate::migrate::claim::{ClaimSubject, RuleClaim};
-use selvedge_report::declaration::with_bound;
+use selvedge_spec::BoundSketch;
+use selvedge_spec::ir::EntityId;
 use std::collections::BTreeMap;
 
 /// The most rows of each entity in a proposed bound. Its inputs can have more values than those of a small bound.
-const PROPOSED_ROWS: usize = 2;
+const PROPOSED_ROWS: u8 = 2;
 
 impl RuleClaims<'_> {
     /// Lists the things to do, each once.
@@ -42,7 +43,7 @@ impl RuleClaims<'_> {
         match claim.searches.best()? {
             BoundChoice::Declared(index) => Some(format!("pass `--bound {}`", bounds[index].name)),
             BoundChoice::Small(rows) if bounds.is_empty() => {
-                let bound = self.bound_with(rows.min(PROPOSED_ROWS));
+                let bound = self.bound_with(u8::try_from(rows).map_or(PROPOSED_ROWS, |rows| rows.min(PROPOSED_ROWS)));
                 Some(format!("write `{bound}` in the new version, and pass `--bound small`"))
             }
             BoundChoice::Small(_) => None,
@@ -50,9 +51,12 @@ impl RuleClaims<'_> {
     }
 
     /// The text of a bound with this many rows of each entity. If some key cannot be counted, it derives all keys.
-    fn bound_with(&self, rows: usize) -> String {
-        let entries = self.new.system.entities.iter().map(|entity| format!("{}: {rows};", entity.name));
-        let text = format!("bound small {{ {} }}", entries.collect::<Vec<_>>().join(" "));
-        if with_bound(self.new, &text, None).is_some() { text } else { "bound small {}".to_owned() }
+    fn bound_with(&self, rows: u8) -> String {
+        let system = &self.new.system;
+        let sketch = BoundSketch::with_rows((0..system.entities.len()).map(EntityId), rows);
+        match sketch.added_to(system, "small") {
+            Some(_) => format!("bound small {{ {} }}", sketch.text(system)),
+            None => "bound small {}".to_owned(),
+        }
     }
 }

@@ -19,6 +19,13 @@ pub(super) fn evaluate<E>(number: &Expr, read: &impl Fn(&Expr) -> Result<i64, E>
 /// The analysis guarantees that results have at most 128 bits, and that divisors are positive.
 fn apply(operator: Arithmetic, left: i128, right: i128) -> i128 {
     match operator {
+        // A division of 64 bits is several times faster.
+        Arithmetic::Div if let (Ok(left), Ok(right)) = (u64::try_from(left), u64::try_from(right)) => {
+            (left / right).into()
+        }
+        Arithmetic::Rem if let (Ok(left), Ok(right)) = (u64::try_from(left), u64::try_from(right)) => {
+            (left % right).into()
+        }
         Arithmetic::Add => left + right,
         Arithmetic::Sub => left - right,
         Arithmetic::Mul => left * right,

@@ -5,23 +5,29 @@ use std::fmt;
 /// The declaration has no meaning for this input, for example because it reads an absent value or because no outcome
 /// answers. A valid declaration never causes this error; if it occurs, the checker reports it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct EvalError {
+pub struct EvalError(
+    /// Each step of an evaluation returns a result. With a box, that fits into two registers.
+    Box<EvalFault>,
+);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct EvalFault {
     /// The location in the declaration, such as `RecordCheck.running`. Empty if the caller knows it.
-    pub place: String,
-    /// A description of the error.
-    pub words: String,
+    place: String,
+    words: String,
 }
 
 impl EvalError {
+    #[cold]
     pub(super) fn new(words: impl Into<String>) -> Self {
-        Self { place: String::new(), words: words.into() }
+        Self(Box::new(EvalFault { place: String::new(), words: words.into() }))
     }
 
     /// Sets the location unless the error already has one.
     #[must_use]
     pub fn at(mut self, place: impl FnOnce() -> String) -> Self {
-        if self.place.is_empty() {
-            self.place = place();
+        if self.0.place.is_empty() {
+            self.0.place = place();
         }
         self
     }
@@ -29,7 +35,8 @@ impl EvalError {
 
 impl fmt::Display for EvalError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.place.is_empty() { f.write_str(&self.words) } else { write!(f, "{}: {}", self.place, self.words) }
+        let EvalFault { place, words } = &*self.0;
+        if place.is_empty() { f.write_str(words) } else { write!(f, "{place}: {words}") }
     }
 }
 

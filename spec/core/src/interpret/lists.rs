@@ -47,8 +47,9 @@ impl Scope<'_> {
             return Err(EvalError::new("a value that is no list has no elements"));
         };
         let mut sum: i128 = 0;
+        let mut inner = self.clone().with_element(&list);
         for item in items.iter() {
-            let inner = self.clone().with_element(item);
+            inner.replace_element(item);
             match (&elements.query, inner.holds(&elements.condition)?) {
                 (ListQuery::All, holds @ false) | (ListQuery::Some, holds @ true) | (ListQuery::First, holds) => {
                     return Ok(Value::Bool(holds));

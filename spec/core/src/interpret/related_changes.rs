@@ -29,9 +29,10 @@ pub(super) fn related_changes(
                 others.push(other(system, also, key, scope, events)?);
             }
             Target::Each { entity, condition } => {
-                for (inner, row) in scope.each_bound(*entity, condition)? {
-                    others.push(other(system, also, row.key.clone(), &inner, events)?);
-                }
+                scope.for_each_row(*entity, condition, |inner, row| {
+                    others.push(other(system, also, row.key.clone(), inner, events)?);
+                    Ok(())
+                })?;
             }
         }
     }

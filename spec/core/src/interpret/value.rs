@@ -1,6 +1,6 @@
 //! Values, rows and inputs.
 
-use crate::ir::{Command, Literal, Slot, StateId, with_built_key};
+use crate::ir::{Command, Literal, Slot, StateId, System, Type, TypeKind, with_built_key};
 use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -108,6 +108,40 @@ impl From<&Literal> for Value {
             }
             Literal::List(items) => Self::List(items.iter().map(Self::from).collect()),
             Literal::Json(text) => Self::Json(text.as_str().into()),
+        }
+    }
+}
+
+impl Value {
+    /// Returns the constant that has this value.
+    ///
+    /// # Panics
+    /// Panics if the value is not of the type.
+    #[must_use]
+    pub fn to_literal(&self, system: &System, ty: &Type) -> Literal {
+        match (self, ty) {
+            (_, Type::Ref(entity)) => self.to_literal(system, system.identity(*entity)),
+            (_, Type::Named(id)) => match (self, &system.type_def(*id).kind) {
+                (_, TypeKind::Newtype(base, _)) => Literal::Newtype(*id, Box::new(self.to_literal(system, base))),
+                (Self::Variant(index), _) => Literal::Variant(*id, *index),
+                (Self::Record(values), TypeKind::Record(fields)) => {
+                    let parts = values.iter().zip(fields);
+                    Literal::Record(
+                        *id,
+                        parts.map(|(value, field)| Some(value.as_ref()?.to_literal(system, &field.ty))).collect(),
+                    )
+                }
+                _ => panic!("{self:?} is not of the type {ty:?}"),
+            },
+            (Self::List(items), Type::List(item) | Type::Set(item)) => {
+                Literal::List(items.iter().map(|value| value.to_literal(system, item)).collect())
+            }
+            (Self::Bool(value), _) => Literal::Bool(*value),
+            (Self::Int(value), _) => Literal::Int(*value),
+            (Self::Text(text), _) => Literal::Text(text.to_string()),
+            (Self::Timestamp(instant), _) => Literal::Timestamp(instant.to_string()),
+            (Self::Json(text), _) => Literal::Json(text.to_string()),
+            (Self::Variant(_) | Self::Record(_) | Self::List(_), _) => panic!("{self:?} is not of the type {ty:?}"),
         }
     }
 }

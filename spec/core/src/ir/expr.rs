@@ -218,6 +218,16 @@ pub enum Step {
 }
 
 impl Literal {
+    /// Returns the constant without the newtypes around it.
+    #[must_use]
+    pub fn base(&self) -> &Self {
+        let mut constant = self;
+        while let Self::Newtype(_, inner) = constant {
+            constant = inner;
+        }
+        constant
+    }
+
     /// The type of the constant. Strings, integers and Booleans have base types. An empty list counts as one of `Json`.
     #[must_use]
     pub fn ty(&self) -> Type {

@@ -28,7 +28,7 @@ impl<'a> BoundResolver<'a> {
             self.key_parts.borrow_mut().push(value.clone());
         }
 
-        match unwrapped(value) {
+        match value.base() {
             Literal::Record(id, parts) => {
                 let TypeKind::Record(fields) = &self.system.type_def(*id).kind else { return };
                 for (field, part) in fields.iter().zip(parts) {
@@ -101,7 +101,7 @@ impl<'a> BoundResolver<'a> {
         if range.high.abs_diff(range.low) < small {
             return (range.low..=range.high).map(Literal::Int).collect();
         }
-        let number = |value: &Literal| match unwrapped(value) {
+        let number = |value: &Literal| match value.base() {
             Literal::Int(number) if !is_instant => Some(*number),
             other => other.earliest_instant().filter(|_| is_instant),
         };
@@ -155,7 +155,7 @@ impl<'a> BoundResolver<'a> {
 
         let is_text = |value: &Literal| matches!(value, Literal::Text(text) if length.admits(text));
         let compared = field.iter().flat_map(|field| self.comparisons.about(field));
-        let constants = distinct(compared.filter_map(|it| it.1).map(unwrapped).filter(|it| is_text(it)).cloned());
+        let constants = distinct(compared.filter_map(|it| it.1).map(Literal::base).filter(|it| is_text(it)).cloned());
 
         let is_other = |value: &Literal| is_text(value) && !constants.contains(value);
         let linked = distinct(self.linked_values(field).into_iter().filter(is_other));
@@ -166,7 +166,7 @@ impl<'a> BoundResolver<'a> {
         texts.truncate(count);
         texts.extend(constants.into_iter().take(MAX_DERIVED));
 
-        let integer = |value: &Literal| if let Literal::Int(number) = unwrapped(value) { Some(*number) } else { None };
+        let integer = |value: &Literal| if let Literal::Int(number) = value.base() { Some(*number) } else { None };
         for wanted in distinct(self.near_constants(field, length, &integer).into_iter()).into_iter().take(MAX_DERIVED) {
             let exact = IntRange { low: wanted, high: wanted };
             let is_known = texts.iter().any(|it| matches!(it, Literal::Text(text) if exact.admits(text)));
@@ -189,10 +189,6 @@ impl<'a> BoundResolver<'a> {
         let linked = named.iter().filter(|(other, _)| Some(self.comparisons.class(other.name.at)) == class);
         linked.map(|(_, value)| value.clone()).collect()
     }
-}
-
-fn unwrapped(value: &Literal) -> &Literal {
-    if let Literal::Newtype(_, base) = value { unwrapped(base) } else { value }
 }
 
 /// Lists values in their order, each once.

@@ -50,6 +50,7 @@ impl BoundResolver<'_> {
             DomainDecl::Range(RangeDecl { at, .. })
             | DomainDecl::Duration(at, _)
             | DomainDecl::Set(at, _)
+            | DomainDecl::Resolved(at, _)
             | DomainDecl::Lists(at, ..) => {
                 self.report(*at, "expected a number of commands in flight".to_owned(), help);
                 0
@@ -169,6 +170,7 @@ impl BoundResolver<'_> {
             DomainDecl::Range(range) => self.range(*range, field),
             DomainDecl::Set(at, elements) => self.set(*at, elements, field),
             DomainDecl::Lists(at, most, elements) => self.lists(*at, *most, elements, field),
+            DomainDecl::Resolved(_, values) => values.clone(),
         };
         // Equal values of one type have equal text.
         let (printer, mut seen) = (Printer::new(self.system), NameSet::default());

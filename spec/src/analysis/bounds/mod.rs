@@ -6,8 +6,13 @@ mod derived;
 mod domains;
 mod left_out;
 mod records;
+#[cfg(feature = "checks")]
+mod sketch;
 mod start;
 mod time;
+
+#[cfg(feature = "checks")]
+pub use sketch::{BoundSketch, SketchedKeys};
 
 use super::conditions::LocalScope;
 use super::members::Members;

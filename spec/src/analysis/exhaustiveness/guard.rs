@@ -1,6 +1,5 @@
 //! Guards that name the variables of a case by position, so that evaluating them in every case needs no search.
 
-use super::reads::base;
 use super::{CaseAnalysis, Datum};
 use crate::ir::{Comparison, Expr, Literal, Root, StateId};
 use std::collections::BTreeSet;
@@ -98,7 +97,7 @@ impl CaseAnalysis<'_, '_> {
         {
             return Some(*number);
         }
-        if let Literal::Int(number) = base(self.value(operand)?) { Some((*number).into()) } else { None }
+        if let Literal::Int(number) = self.value(operand)?.base() { Some((*number).into()) } else { None }
     }
 
     fn value<'e>(&'e self, operand: &CaseOperand<'e>) -> Option<&'e Literal> {

@@ -170,7 +170,7 @@ impl<'r> GuardReads<'r> {
             let Some(this) = this else { continue };
             let with = match (other, side) {
                 (Some(other), _) => ComparedWith::Read(other),
-                (None, Expr::Literal(literal)) => ComparedWith::Constant(base(literal)),
+                (None, Expr::Literal(literal)) => ComparedWith::Constant(literal.base()),
                 (None, _) => ComparedWith::Nothing,
             };
             found.all.push(this);
@@ -216,13 +216,5 @@ fn states(guard: &Expr) -> Option<&BTreeSet<StateId>> {
         Expr::In(Root::Row, states) => Some(states),
         Expr::All(parts) => parts.iter().find_map(states),
         _ => None,
-    }
-}
-
-/// Unwraps the constant of a newtype.
-pub(super) fn base(literal: &Literal) -> &Literal {
-    match literal {
-        Literal::Newtype(_, inner) => base(inner),
-        other => other,
     }
 }

@@ -16,6 +16,7 @@ pub(super) use hang::shortened_hang;
 
 use super::Setting;
 use crate::rules::RuleId;
+use crate::runs::stored_elements;
 use crate::simulation::{MAX_SHORTENED, Run, Simulation};
 use edits::edits_of;
 use selvedge_spec::interpret::Scope;
@@ -33,6 +34,9 @@ const MAX_EXECUTED_EDIT_WORK: usize = 5_000;
 /// For each this many rows and messages in the last world, a step counts once more against these limits. A guard that
 /// counts rows makes each step as dear as the world is large.
 const SIZE_PER_STEP: usize = 8;
+
+/// This many elements of lists count as one row.
+const ELEMENTS_PER_ROW: usize = 4;
 
 /// Shortens a run for a rule. `decides` executes a run on the system under check, and tells whether it shows the rule.
 pub(super) fn shortened_run(
@@ -58,7 +62,8 @@ fn shortened_for_world(setting: &Setting<'_>, run: &Run, condition: &Expr, value
         Scope::world(setting.declared_system, &simulation.world).at(simulation.now).holds(condition).ok() == Some(value)
     };
     let needed_part = |run: &Run, max_size: usize| {
-        let (part, end) = effective_steps(setting, run, &mut |now| now.size() <= max_size && is_sought(now));
+        let (part, end) =
+            effective_steps(setting, run, &mut |now| size_with_elements(now) <= max_size && is_sought(now));
         if is_sought(&end) { Some(part) } else { None }
     };
 
@@ -159,6 +164,10 @@ impl Shortener<'_, '_> {
     }
 
     fn cost_of_step(&self, run: &Run) -> usize {
-        1 + self.setting.end_of(run).size() / SIZE_PER_STEP
+        1 + size_with_elements(&self.setting.end_of(run)) / SIZE_PER_STEP
     }
+}
+
+fn size_with_elements(simulation: &Simulation<'_>) -> usize {
+    simulation.size() + stored_elements(&simulation.world) / ELEMENTS_PER_ROW
 }

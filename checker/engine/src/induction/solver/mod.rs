@@ -46,6 +46,9 @@ const MAX_REMEMBERED_BYTES: usize = 16 << 20;
 /// Z3's words for a term that it cannot evaluate, which is usual after `unknown`. That changes nothing in the solver.
 const NO_MODEL: &str = "model is not available";
 
+/// Z3's answer to `check-sat-using` if its work runs out between two tactics. That changes nothing in the solver either.
+const TACTIC_OUT_OF_WORK: &str = "(error \"tactic failed: max. resource limit exceeded\")";
+
 /// The answer to the question whether some assertions can be satisfied.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum SolverAnswer {
@@ -190,7 +193,7 @@ impl<'a> SmtSolver<'a> {
         self.query(commands, |answer| match answer {
             "sat" => Some(SolverAnswer::Sat),
             "unsat" => Some(SolverAnswer::Unsat),
-            "unknown" => Some(SolverAnswer::Unknown),
+            "unknown" | TACTIC_OUT_OF_WORK => Some(SolverAnswer::Unknown),
             _ => None,
         })
     }
@@ -234,7 +237,8 @@ impl<'a> SmtSolver<'a> {
         self.check()?;
         let lines = self.connection.send(commands, &|| check_limits(self.options, self.started));
         let result = lines.and_then(|lines| {
-            let has_error = lines.iter().any(|line| line.starts_with("(error") && !line.contains(NO_MODEL));
+            let is_harmless = |line: &str| line.contains(NO_MODEL) || line == TACTIC_OUT_OF_WORK;
+            let has_error = lines.iter().any(|line| line.starts_with("(error") && !is_harmless(line));
             let value = if has_error { None } else { read(&lines.join("\n")) };
             value.ok_or_else(|| SolverError::Unexpected(lines.join(" ")))
         });

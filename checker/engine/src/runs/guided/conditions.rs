@@ -92,11 +92,13 @@ impl<'w> ConditionRecorder<'w> {
     /// Evaluates the body of a quantifier up to the first row that gives it the `sought` value, and tells whether there
     /// is one.
     fn some_row_gives(&mut self, sought: bool, entity: EntityId, body: &Expr, scope: &Scope<'w>) -> Option<bool> {
+        let mut inner = scope.clone();
         for row in self.world.rows(entity) {
+            inner.bind_row(scope.depth(), entity, row);
             // In a rule, the search keeps a closest path for each state: a full buffer is nearer to a fault in a state
             // that appends next.
             let context = if self.kind == FeatureKind::Rule { ContextHash(hash(row.state)) } else { self.context };
-            if self.evaluate_in(context, body, &scope.clone().with_bound_row(entity, row))? == sought {
+            if self.evaluate_in(context, body, &inner)? == sought {
                 return Some(true);
             }
         }
@@ -118,8 +120,10 @@ impl<'w> ConditionRecorder<'w> {
                 let Rows { entity, condition } = rows;
                 self.counted_rows += self.world.rows(*entity).len();
                 let mut count = 0;
+                let mut inner = scope.clone();
                 for row in self.world.rows(*entity) {
-                    let value = self.evaluate_in(self.context, condition, &scope.clone().with_bound_row(*entity, row));
+                    inner.bind_row(scope.depth(), *entity, row);
+                    let value = self.evaluate_in(self.context, condition, &inner);
                     count += usize::from(value == Some(true));
                 }
 

@@ -152,15 +152,10 @@ impl<'a> KnownValues<'a> {
 }
 
 fn constant(literal: &Literal) -> KnownValue {
-    match bare(literal) {
+    match literal.base() {
         Literal::Int(number) => KnownValue::Number(Range::only(*number)),
         other => KnownValue::Constant(other.clone()),
     }
-}
-
-/// Unwraps the constant of a newtype.
-pub(super) fn bare(literal: &Literal) -> &Literal {
-    if let Literal::Newtype(_, inner) = literal { bare(inner) } else { literal }
 }
 
 fn compare(comparison: Comparison, left: &KnownValue, right: &KnownValue) -> Option<bool> {

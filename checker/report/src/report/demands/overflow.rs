@@ -2,7 +2,6 @@
 //!
 //! The language demands such an outcome, and its author seldom expects a run to get that far.
 
-use super::known_values::bare;
 use selvedge_spec::ir::{Command, Expr, Literal, OutcomeId, System, ValueExpr};
 use selvedge_spec::places::{ValueSort, sort_of};
 
@@ -40,7 +39,7 @@ impl FarEnd<'_> {
 
     fn is_near(&self, limit: &Expr) -> bool {
         let Expr::Literal(literal) = limit else { return false };
-        matches!(bare(literal), Literal::Int(number) if self.value.abs_diff(i128::from(*number)) <= 1)
+        matches!(literal.base(), Literal::Int(number) if self.value.abs_diff(i128::from(*number)) <= 1)
     }
 
     fn depends_on(&self, tested: &Expr) -> bool {

@@ -8,8 +8,11 @@ use crate::report::{FirstRowReport, first_rows_text, time};
 use crate::steps::Delivery;
 use crate::steps::PathStep;
 use selvedge_spec::interpret::{self, Input, Row, RowEvent, Value, World, wire};
-use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, System, View};
-use std::collections::BTreeSet;
+use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, SpanId, System, View};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The statements that have been quoted so far. A long path has few different ones.
+type Statements = BTreeMap<SpanId, String>;
 
 /// Describes each step of a path. If a step has no recorded world after it, the interpreter computes one.
 #[must_use]
@@ -25,21 +28,32 @@ pub fn describe_path_from(
     path: &[PathStep],
     mut now: i64,
 ) -> Vec<StepReport> {
+    let mut statements = Statements::new();
     let steps = path.iter().map(|step| {
         now = step.action.time_after(now);
-        describe_step(declaration, commands, step, now)
+        describe_step(declaration, commands, step, now, &mut statements)
     });
     steps.collect()
 }
 
-fn describe_step(declaration: &Declaration, commands: &[(CommandId, Input)], step: &PathStep, now: i64) -> StepReport {
+fn describe_step(
+    declaration: &Declaration,
+    commands: &[(CommandId, Input)],
+    step: &PathStep,
+    now: i64,
+    statements: &mut Statements,
+) -> StepReport {
     // The index of a command, of a view or of a first world, according to the kind of step.
     let index = step.action.command as usize;
     match step.action.way {
-        Delivery::AtOnce => execution(declaration, commands, step, now),
-        Delivery::Skewed(ahead) => StepReport { skew_ms: Some(ahead), ..execution(declaration, commands, step, now) },
+        Delivery::AtOnce => execution(declaration, commands, step, now, statements),
+        Delivery::Skewed(ahead) => {
+            StepReport { skew_ms: Some(ahead), ..execution(declaration, commands, step, now, statements) }
+        }
         Delivery::Wait(length) => time::wait(length, now),
-        Delivery::Late(_) => StepReport { late: Some(Late::Lands), ..execution(declaration, commands, step, now) },
+        Delivery::Late(_) => {
+            StepReport { late: Some(Late::Lands), ..execution(declaration, commands, step, now, statements) }
+        }
         Delivery::Issued => issue(declaration, &step.before, commands[index].0, &commands[index].1),
         Delivery::Projected => view_update(declaration, &declaration.system.views[index]),
         Delivery::Start => start(declaration, index, step.after.as_deref()),
@@ -98,7 +112,13 @@ fn issue(declaration: &Declaration, before: &World, id: CommandId, input: &Input
 }
 
 /// A command that is executed. `now` is the true time, from which the clock of its actor may differ.
-fn execution(declaration: &Declaration, commands: &[(CommandId, Input)], step: &PathStep, now: i64) -> StepReport {
+fn execution(
+    declaration: &Declaration,
+    commands: &[(CommandId, Input)],
+    step: &PathStep,
+    now: i64,
+    statements: &mut Statements,
+) -> StepReport {
     let (id, ref input) = commands[step.action.command as usize];
     let before = &*step.before;
     let system = &declaration.lowered;
@@ -145,7 +165,7 @@ fn execution(declaration: &Declaration, commands: &[(CommandId, Input)], step: &
         changes: changes(system, expected.entity, old, new),
         others: other_rows(system, (expected.entity, &expected.key), before, after),
         line: format!("{}:{line}", declaration.path),
-        source: declaration.statement(outcome.name.at),
+        source: statements.entry(outcome.name.at).or_insert_with(|| declaration.statement(outcome.name.at)).clone(),
         passes_ms: None,
         skew_ms: None,
         flow: StepFlow::of(system, id, input, &declared, Some(&expected)),

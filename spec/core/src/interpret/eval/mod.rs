@@ -4,7 +4,7 @@ mod paths;
 
 use super::arithmetic::is_computed;
 use super::{EvalError, Input, Row, Value, World};
-use crate::ir::{Command, EntityId, Expr, Path, Rows, System, Time, ValueExpr};
+use crate::ir::{Command, EntityId, Expr, Literal, Path, Rows, System, Time, ValueExpr};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
@@ -111,6 +111,24 @@ impl<'a> Scope<'a> {
         self
     }
 
+    /// Binds a row at a depth, in place of any that is bound there or deeper. So one scope can serve all rows of a loop.
+    pub fn bind_row(&mut self, depth: usize, entity: EntityId, row: &'a Row) {
+        self.bound.truncate(depth);
+        self.bound.push((entity, row));
+    }
+
+    /// Returns the number of bound rows, which is the depth of the next.
+    #[must_use]
+    pub fn depth(&self) -> usize {
+        self.bound.len()
+    }
+
+    /// Puts another element in the place of the innermost one.
+    pub(super) fn replace_element(&mut self, element: &'a Value) {
+        self.elements.pop();
+        self.elements.push(element);
+    }
+
     /// Binds another element of a list.
     #[must_use]
     pub fn with_element(mut self, element: &'a Value) -> Self {
@@ -149,10 +167,7 @@ impl<'a> Scope<'a> {
             Expr::Any(parts) => self.each(parts, false),
             Expr::Implies(premise, conclusion) => Ok(!self.holds(premise)? || self.holds(conclusion)?),
             Expr::Quantified { all, entity, body } => self.quantified(*all, *entity, body),
-            Expr::Unique(path, rows) => {
-                let mut seen = BTreeSet::new();
-                Ok(self.values(path, rows)?.into_iter().all(|value| seen.insert(value)))
-            }
+            Expr::Unique(path, rows) => self.is_unique(path, rows),
             Expr::Count(_)
             | Expr::Sum(..)
             | Expr::Arithmetic(..)
@@ -176,6 +191,9 @@ impl<'a> Scope<'a> {
     /// Does the same as [`Scope::number`], also for `now` and a `Timestamp`.
     pub(super) fn millis(&self, operand: &Expr) -> Result<i64, EvalError> {
         match operand {
+            // Most operands are one of the first two, which need no temporary value.
+            Expr::Literal(literal) if let Literal::Int(number) = literal.base() => Ok(*number),
+            Expr::Path(path) if let Some(Value::Int(number)) = self.stored(path) => Ok(*number),
             Expr::Time(Time::Now) => self.now.ok_or_else(|| EvalError::new("`now` is read, and no instant is given")),
             _ => self.operand(operand)?.millis().ok_or_else(|| EvalError::new("a number is none")),
         }
@@ -214,26 +232,32 @@ impl<'a> Scope<'a> {
     }
 
     fn quantified(&self, all: bool, entity: EntityId, body: &Expr) -> Result<bool, EvalError> {
+        let mut inner = self.clone();
         for row in self.world.rows(entity) {
-            if self.clone().with_bound_row(entity, row).holds(body)? != all {
+            inner.bind_row(self.depth(), entity, row);
+            if inner.holds(body)? != all {
                 return Ok(!all);
             }
         }
         Ok(all)
     }
 
-    /// The rows of an entity that satisfy a condition, in the order of their keys, each with the scope in which it is
-    /// bound.
-    pub(super) fn each_bound(&self, entity: EntityId, condition: &Expr) -> Result<Vec<(Self, &'a Row)>, EvalError> {
-        let mut found = Vec::new();
+    /// Visits the rows of an entity that satisfy a condition, in the order of their keys, each with the scope in which it
+    /// is bound.
+    pub(super) fn for_each_row(
+        &self,
+        entity: EntityId,
+        condition: &Expr,
+        mut visit: impl FnMut(&Self, &'a Row) -> Result<(), EvalError>,
+    ) -> Result<(), EvalError> {
+        let mut inner = self.clone();
         for row in self.world.rows(entity) {
-            let mut inner = self.clone();
-            inner.bound.push((entity, row));
+            inner.bind_row(self.depth(), entity, row);
             if inner.holds(condition)? {
-                found.push((inner, row));
+                visit(&inner, row)?;
             }
         }
-        Ok(found)
+        Ok(())
     }
 
     /// The row with this key.
@@ -241,19 +265,35 @@ impl<'a> Scope<'a> {
         self.world.row(entity, key)
     }
 
-    /// The values of a path for all rows that satisfy the condition.
-    fn values(&self, path: &Path, rows: &Rows) -> Result<Vec<Value>, EvalError> {
-        let bound = self.each_bound(rows.entity, &rows.condition)?;
-        bound.iter().map(|(inner, _)| inner.present(path).map(Cow::into_owned)).collect()
+    fn is_unique(&self, path: &Path, rows: &Rows) -> Result<bool, EvalError> {
+        let mut seen = BTreeSet::new();
+        let mut is_unique = true;
+        self.for_each_row(rows.entity, &rows.condition, |inner, _| {
+            is_unique &= seen.insert(inner.present(path)?);
+            Ok(())
+        })?;
+        Ok(is_unique)
+    }
+
+    fn count(&self, rows: &Rows) -> Result<i64, EvalError> {
+        let mut count = 0;
+        self.for_each_row(rows.entity, &rows.condition, |_, _| {
+            count += 1;
+            Ok(())
+        })?;
+        Ok(count)
     }
 
     /// Adds up integers with 128 bits. A result beyond 64 bits becomes the nearest 64-bit integer.
     fn sum(&self, path: &Path, rows: &Rows) -> Result<i64, EvalError> {
         let mut sum: i128 = 0;
-        for value in self.values(path, rows)? {
-            let Value::Int(value) = value else { return Err(EvalError::new("a sum of what are no numbers")) };
+        self.for_each_row(rows.entity, &rows.condition, |inner, _| {
+            let Value::Int(value) = *inner.present(path)? else {
+                return Err(EvalError::new("a sum of what are no numbers"));
+            };
             sum += i128::from(value);
-        }
+            Ok(())
+        })?;
         Ok(i64::try_from(sum).unwrap_or(if sum < 0 { i64::MIN } else { i64::MAX }))
     }
 
@@ -268,10 +308,7 @@ impl<'a> Scope<'a> {
                 let fields = fields.iter().map(|field| field.as_ref().map(value).transpose());
                 Ok(Cow::Owned(Value::Record(fields.collect::<Result<_, _>>()?)))
             }
-            Expr::Count(rows) => {
-                let count = self.each_bound(rows.entity, &rows.condition)?.len();
-                Ok(Cow::Owned(Value::Int(i64::try_from(count).unwrap_or(i64::MAX))))
-            }
+            Expr::Count(rows) => Ok(Cow::Owned(Value::Int(self.count(rows)?))),
             Expr::Sum(path, rows) => Ok(Cow::Owned(Value::Int(self.sum(path, rows)?))),
             Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => Ok(Cow::Owned(self.stored_number(value)?)),
             condition => Ok(Cow::Owned(Value::Bool(self.holds(condition)?))),

@@ -8,7 +8,21 @@ use std::borrow::Cow;
 impl<'a> Scope<'a> {
     /// Reads a path whose value must be present.
     pub(in crate::interpret) fn present(&self, path: &Path) -> Result<Cow<'a, Value>, EvalError> {
-        self.find(path)?.ok_or_else(|| self.absent(&path.root, &path.steps))
+        match self.stored(path) {
+            Some(value) => Ok(Cow::Borrowed(value)),
+            None => self.find(path)?.ok_or_else(|| self.absent(&path.root, &path.steps)),
+        }
+    }
+
+    /// A shortcut for the usual paths: an input, or a field of a row in scope. After `None`, [`Self::find`] must decide.
+    #[inline]
+    pub(super) fn stored(&self, path: &Path) -> Option<&'a Value> {
+        match (&path.root, &path.steps[..]) {
+            (Root::Input, [Step::Input(index)]) => self.input?.1.0[*index].as_ref(),
+            (Root::Row, [Step::Slot(Slot::Field(id))]) => self.row?.fields[id.0].as_ref(),
+            (Root::Bound(depth), [Step::Slot(Slot::Field(id))]) => self.bound.get(*depth)?.1.fields[id.0].as_ref(),
+            _ => None,
+        }
     }
 
     /// Reads a path. The last value can be absent; the values before it must be present.

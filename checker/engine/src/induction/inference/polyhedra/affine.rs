@@ -3,7 +3,7 @@
 //! Unlike a [`Linear`](selvedge_spec::linear::Linear), such a sum is a dense vector. The inner loops multiply it with the
 //! generators of a polyhedron, and the facets are found as generators of the dual cone.
 
-use super::vector::{Vector, combination, common_divisor, negated, unit};
+use super::vector::{Vector, add_multiple, common_divisor, negated, unit};
 use selvedge_smt::guesses::horn::Number;
 use selvedge_spec::ir::Arithmetic;
 
@@ -93,8 +93,10 @@ impl Affine {
 
     /// Returns `self + factor * other`. Like all arithmetic on sums, it returns `None` after an overflow.
     pub(super) fn plus_times(&self, factor: i64, other: &Self) -> Option<Self> {
-        let sum = combination(1, &self.0, factor.into(), &other.0)?;
-        sum.into_iter().map(|part| part.try_into().ok()).collect::<Option<_>>().map(Self::new)
+        let mut sum = Vec::with_capacity(self.0.len().max(other.0.len()));
+        sum.extend_from_slice(&self.0);
+        add_multiple(&mut sum, factor, &other.0)?;
+        Some(Self::new(sum))
     }
 
     pub(super) fn negated(&self) -> Self {
@@ -110,11 +112,12 @@ impl Affine {
 
     /// Replaces each variable by a sum.
     pub(super) fn substituted(&self, values: &[Self]) -> Option<Self> {
-        let mut sum = Self::constant(self.constant_term());
+        let mut sum = Vec::with_capacity(self.0.len());
+        sum.push(self.constant_term());
         for (variable, factor) in self.terms() {
-            sum = sum.plus_times(factor, &values[variable])?;
+            add_multiple(&mut sum, factor, &values[variable].0)?;
         }
-        Some(sum)
+        Some(Self::new(sum))
     }
 
     /// Restates `self <= limit` for a direction. The variables are integers, so `2 * x + 1 <= 6` becomes `x <= 2`.
@@ -122,7 +125,7 @@ impl Affine {
         let divisor = i64::try_from(common_divisor(self.terms().map(|(_, factor)| factor.into()))).ok()?;
         let limit = limit.checked_sub(self.constant_term())?.checked_div_euclid(divisor)?;
         let no_constant = [0];
-        let factors = self.factors().iter().map(|factor| factor / divisor);
+        let factors = self.factors().iter().map(|factor| if divisor == 1 { *factor } else { factor / divisor });
         let direction = Self(no_constant.into_iter().chain(factors).collect());
         Some(Inequality { direction, limit })
     }

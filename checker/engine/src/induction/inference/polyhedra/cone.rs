@@ -3,9 +3,10 @@
 //! A *constraint* says that the dot product of a point with some vector, the *normal*, is not negative. Its *boundary*
 //! has the points where that product is 0. The generators describe the same cone from within, as the vectors whose
 //! multiples add up to its points. A cone starts as a whole space, and [`ConvexCone::cut`] adds one constraint at a
-//! time.
+//! time. The *side* of a generator is its dot product with the normal.
 
-use super::vector::{Vector, combination, dot, negated, reduced, unit};
+use super::matrix::Matrix;
+use super::vector::{Vector, combine, negated, unit};
 use super::work::Work;
 
 /// The maximum number of rays of a cone. Their number can double with each constraint.
@@ -24,15 +25,20 @@ type ConstraintSet = u128;
 #[derive(Clone, Default)]
 pub(super) struct Generators {
     /// The vectors that may have any factor.
-    pub(super) lines: Vec<Vector>,
+    pub(super) lines: Matrix,
     /// The vectors whose factor must not be negative.
-    pub(super) rays: Vec<Vector>,
+    pub(super) rays: Matrix,
 }
 
 impl Generators {
     /// Lists both directions of each line, and then the rays.
     pub(super) fn as_rays(&self) -> Vec<Vector> {
-        self.lines.iter().flat_map(|line| [line.clone(), negated(line)]).chain(self.rays.iter().cloned()).collect()
+        let of_lines = self.lines.rows().flat_map(|line| [line.to_vec(), negated(line)]);
+        of_lines.chain(self.rays.rows().map(<[i64]>::to_vec)).collect()
+    }
+
+    pub(super) fn count(&self) -> usize {
+        self.lines.height() + self.rays.height()
     }
 }
 
@@ -59,29 +65,33 @@ pub(super) struct ConvexCone {
 }
 
 impl ConvexCone {
-    /// Lets a coordinate that is 0 so far have any value.
-    pub(super) fn free(&mut self, coordinate: usize) {
-        self.generators.lines.push(unit(coordinate));
+    /// Lets some coordinates that are 0 so far have any value.
+    pub(super) fn free(&mut self, coordinates: &[usize]) {
+        let Generators { lines, rays } = &mut self.generators;
+        let width = coordinates.iter().map(|coordinate| coordinate + 1).fold(lines.width(), usize::max);
+        *rays = Matrix::of_rows(width, rays.rows());
+        *lines = Matrix::of_rows(width, lines.rows());
+        coordinates.iter().for_each(|coordinate| lines.push(&unit(*coordinate)));
     }
 
     /// Adds the constraint `dot(normal, point) >= 0`.
     pub(super) fn cut(&self, normal: &[i64], work: &Work) -> Cut {
-        let Generators { lines, rays } = &self.generators;
-        work.add(lines.len() + rays.len());
+        work.add(self.generators.count());
         if self.constraint_count >= ConstraintSet::BITS {
             return Cut::TooCostly;
         }
 
-        if let Some(crossing) = lines.iter().find(|line| dot(normal, line) != 0) {
-            return self.cut_line(normal, crossing, work).map_or(Cut::TooCostly, Cut::Part);
+        let line_sides = self.generators.lines.products(normal);
+        let ray_sides = self.generators.rays.products(normal);
+        if let Some(crossing) = line_sides.iter().position(|side| *side != 0) {
+            return self.cut_line(crossing, &line_sides, &ray_sides, work).map_or(Cut::TooCostly, Cut::Part);
         }
 
-        let sides: Vec<_> = rays.iter().map(|ray| dot(normal, ray)).collect();
-        if sides.iter().all(|side| *side >= 0) {
+        if ray_sides.iter().all(|side| *side >= 0) {
             return Cut::Redundant;
         }
-        match self.cut_rays(normal, &sides, work) {
-            Some(part) if part.generators.rays.len() <= MAX_RAYS => Cut::Part(part),
+        match self.cut_rays(&ray_sides, work) {
+            Some(part) if part.generators.rays.height() <= MAX_RAYS => Cut::Part(part),
             _ => Cut::TooCostly,
         }
     }
@@ -91,51 +101,65 @@ impl ConvexCone {
     /// The half of that line that satisfies the constraint becomes a ray, and all other generators slide along the line
     /// onto the boundary. The plane has the lines (1, 0) and (0, 1). The constraint `x + y >= 0` turns the first into
     /// the ray (1, 0), and moves the second to (-1, 1).
-    fn cut_line(&self, normal: &[i64], crossing: &Vector, work: &Work) -> Option<Self> {
+    fn cut_line(&self, crossing: usize, line_sides: &[i128], ray_sides: &[i128], work: &Work) -> Option<Self> {
         let Generators { lines, rays } = &self.generators;
         let new_constraint = self.next_constraint();
-        let half = if dot(normal, crossing) > 0 { crossing.clone() } else { negated(crossing) };
+        let half = if line_sides[crossing] > 0 { lines.row(crossing).to_vec() } else { negated(lines.row(crossing)) };
+
+        let mut moved = vec![0; lines.width()];
+        let mut push_moved = |target: &mut Matrix, generator: &[i64], side: i128| {
+            if side == 0 {
+                target.push(generator);
+                return Some(());
+            }
+            combine(&mut moved, line_sides[crossing].checked_abs()?, generator, side.checked_neg()?, &half)?;
+            target.push_reduced(&moved)
+        };
 
         let mut part = self.empty_part(self.rank + 1);
-        for line in lines.iter().filter(|line| *line != crossing) {
-            part.generators.lines.push(onto_boundary(normal, &half, line)?);
+        for line in (0..lines.height()).filter(|line| *line != crossing) {
+            push_moved(&mut part.generators.lines, lines.row(line), line_sides[line])?;
         }
-        for (ray, boundaries) in rays.iter().zip(&self.boundaries) {
-            part.add_ray(onto_boundary(normal, &half, ray)?, boundaries | new_constraint);
+        for (ray, side) in rays.rows().zip(ray_sides) {
+            push_moved(&mut part.generators.rays, ray, *side)?;
         }
+        part.boundaries.extend(self.boundaries.iter().map(|boundaries| boundaries | new_constraint));
         // Both directions of the line satisfy the earlier constraints, so it lies on all their boundaries.
-        part.add_ray(half, self.all_constraints());
+        part.add_ray(&half, self.all_constraints());
 
-        work.add(WORK_PER_GENERATOR * (lines.len() + rays.len()));
+        work.add(WORK_PER_GENERATOR * self.generators.count());
         Some(part)
     }
 
-    /// Adds a constraint whose boundary contains all lines. `sides` has the dot product of the normal with each ray.
-    /// Returns `None` after an overflow.
+    /// Adds a constraint whose boundary contains all lines. Returns `None` after an overflow.
     ///
     /// The rays outside are dropped, and each pair of adjacent rays on opposite sides gives a new ray on the boundary.
     /// The quadrant `x >= 0 && y >= 0` has the rays (1, 0) and (0, 1). The constraint `x - y >= 0` keeps the first, and
     /// replaces the second by (1, 1).
-    fn cut_rays(&self, normal: &[i64], sides: &[i128], work: &Work) -> Option<Self> {
+    fn cut_rays(&self, sides: &[i128], work: &Work) -> Option<Self> {
         let Generators { lines, rays } = &self.generators;
         let new_constraint = self.next_constraint();
-        let outside: Vec<_> = (0..rays.len()).filter(|ray| sides[*ray] < 0).collect();
+        let outside: Vec<_> = (0..sides.len()).filter(|ray| sides[*ray] < 0).collect();
 
+        let mut between = vec![0; rays.width()];
         let mut part = self.empty_part(self.rank);
-        part.generators.lines.clone_from(lines);
-        for kept in (0..rays.len()).filter(|ray| sides[*ray] >= 0) {
+        lines.rows().for_each(|line| part.generators.lines.push(line));
+        for kept in (0..sides.len()).filter(|ray| sides[*ray] >= 0) {
             work.add(WORK_PER_GENERATOR + outside.len());
             if sides[kept] == 0 {
-                part.add_ray(rays[kept].clone(), self.boundaries[kept] | new_constraint);
+                part.add_ray(rays.row(kept), self.boundaries[kept] | new_constraint);
                 continue;
             }
 
-            part.add_ray(rays[kept].clone(), self.boundaries[kept]);
+            part.add_ray(rays.row(kept), self.boundaries[kept]);
             for dropped in outside.iter().copied() {
                 let shared = self.boundaries[kept] & self.boundaries[dropped];
                 if self.are_adjacent(shared) {
                     work.add(WORK_PER_NEW_RAY);
-                    part.add_ray(onto_boundary(normal, &rays[kept], &rays[dropped])?, shared | new_constraint);
+                    let of_kept = sides[dropped].checked_neg()?;
+                    combine(&mut between, of_kept, rays.row(kept), sides[kept], rays.row(dropped))?;
+                    part.generators.rays.push_reduced(&between)?;
+                    part.boundaries.push(shared | new_constraint);
                 }
             }
         }
@@ -145,9 +169,12 @@ impl ConvexCone {
     /// Returns a cone with one constraint more and no generators yet, but with room for the usual number of them.
     fn empty_part(&self, rank: u32) -> Self {
         let Generators { lines, rays } = &self.generators;
-        let room = 2 * rays.len() + 1;
+        let room = 2 * rays.height() + 1;
         Self {
-            generators: Generators { lines: Vec::with_capacity(lines.len()), rays: Vec::with_capacity(room) },
+            generators: Generators {
+                lines: Matrix::with_capacity(lines.width(), lines.height()),
+                rays: Matrix::with_capacity(rays.width(), room),
+            },
             boundaries: Vec::with_capacity(room),
             constraint_count: self.constraint_count + 1,
             rank,
@@ -174,17 +201,8 @@ impl ConvexCone {
         self.next_constraint() - 1
     }
 
-    fn add_ray(&mut self, ray: Vector, boundaries: ConstraintSet) {
+    fn add_ray(&mut self, ray: &[i64], boundaries: ConstraintSet) {
         self.generators.rays.push(ray);
         self.boundaries.push(boundaries);
-    }
-}
-
-/// Moves `other` onto the boundary of a constraint, by adding a multiple of a vector that is strictly `inside` it.
-/// Returns `None` after an overflow.
-fn onto_boundary(normal: &[i64], inside: &[i64], other: &[i64]) -> Option<Vector> {
-    match dot(normal, other) {
-        0 => Some(other.to_vec()),
-        side => reduced(&combination(dot(normal, inside), other, side.checked_neg()?, inside)?),
     }
 }

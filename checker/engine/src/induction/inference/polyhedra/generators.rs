@@ -11,9 +11,8 @@
 
 use super::affine::{Affine, Direction};
 use super::cone::{ConvexCone, Cut, Generators};
-use super::vector::{Vector, dot, reduced};
+use super::matrix::Matrix;
 use super::work::Work;
-use std::collections::BTreeSet;
 
 /// The least and the greatest value. The ends of `i64` stand for no limit.
 pub(super) type Interval = (i64, i64);
@@ -36,15 +35,14 @@ pub(super) fn coordinate_of(variable: usize) -> usize {
 /// Returns the cone in which the denominator and some variables have any value, and the other variables are 0.
 pub(super) fn space_of(variables: impl Iterator<Item = usize>) -> ConvexCone {
     let mut cone = ConvexCone::default();
-    cone.free(DENOMINATOR);
-    variables.for_each(|variable| cone.free(coordinate_of(variable)));
+    cone.free(&Vec::from_iter([DENOMINATOR].into_iter().chain(variables.map(coordinate_of))));
     cone
 }
 
 impl Generators {
     /// Returns true unless the polyhedron is empty.
     pub(super) fn has_vertex(&self) -> bool {
-        self.rays.iter().any(|ray| ray[DENOMINATOR] > 0)
+        self.rays.rows().any(|ray| ray[DENOMINATOR] > 0)
     }
 
     /// Returns the limits of a sum at the integer points. These are its extremes at the vertices, rounded inward: a sum
@@ -54,20 +52,19 @@ impl Generators {
         if let Some(constant) = sum.as_constant() {
             return (constant, constant);
         }
-        if self.lines.iter().any(|line| dot(sum.as_vector(), line) != 0) {
+        if self.lines.products(sum.as_vector()).iter().any(|product| *product != 0) {
             return (i64::MIN, i64::MAX);
         }
 
-        work.add(self.rays.len());
+        work.add(self.rays.height());
         let mut least = i128::MAX;
         let mut greatest = i128::MIN;
-        for ray in &self.rays {
-            let numerator = dot(sum.as_vector(), ray);
-            let denominator = i128::from(ray[DENOMINATOR]);
-            let is_vertex = denominator != 0;
+        for (ray, numerator) in self.rays.rows().zip(self.rays.products(sum.as_vector())) {
+            let is_vertex = ray[DENOMINATOR] != 0;
             if is_vertex {
-                least = least.min(rounded_up(numerator, denominator));
-                greatest = greatest.max(rounded_down(numerator, denominator));
+                let (below, above) = integers_around(numerator, ray[DENOMINATOR]);
+                least = least.min(above);
+                greatest = greatest.max(below);
             } else if numerator > 0 {
                 greatest = i128::MAX;
             } else if numerator < 0 {
@@ -101,36 +98,46 @@ impl Generators {
 
     /// Returns the generators of the convex hull.
     pub(super) fn hull(&self, other: &Self) -> Self {
-        let rays: BTreeSet<_> = self.rays.iter().chain(&other.rays).cloned().collect();
-        Self { lines: [&self.lines[..], &other.lines].concat(), rays: rays.into_iter().collect() }
+        let width = self.rays.width().max(other.rays.width());
+        Self {
+            lines: Matrix::of_rows(width, self.lines.rows().chain(other.lines.rows())),
+            rays: Matrix::of_distinct_rows(width, self.rays.rows().chain(other.rays.rows())),
+        }
     }
 
     /// Maps each point to the values that some sums have there, so that variable `n` of the result is sum `n`. Returns
     /// `None` after an overflow.
     pub(super) fn image(&self, sums: &[Affine], work: &Work) -> Option<Self> {
-        work.add((self.lines.len() + self.rays.len()) * (sums.len() + WORK_PER_IMAGE));
+        work.add(self.count() * (sums.len() + WORK_PER_IMAGE));
         Some(Self { lines: images(&self.lines, sums)?, rays: images(&self.rays, sums)? })
     }
 }
 
 /// Lists the distinct images of some generators. Each keeps its denominator.
-fn images(generators: &[Vector], sums: &[Affine]) -> Option<Vec<Vector>> {
-    let mut images = BTreeSet::new();
-    for generator in generators {
-        let numerators = sums.iter().map(|sum| dot(sum.as_vector(), generator));
-        let image: Vec<_> = [generator[DENOMINATOR].into()].into_iter().chain(numerators).collect();
-        images.insert(reduced(&image)?);
+fn images(generators: &Matrix, sums: &[Affine]) -> Option<Matrix> {
+    let numerators: Vec<_> = sums.iter().map(|sum| generators.products(sum.as_vector())).collect();
+    let width = coordinate_of(sums.len());
+
+    let mut images = Matrix::with_capacity(width, generators.height());
+    let mut image = Vec::with_capacity(width);
+    for (index, generator) in generators.rows().enumerate() {
+        image.clear();
+        image.push(generator[DENOMINATOR].into());
+        image.extend(numerators.iter().map(|of_sum| of_sum[index]));
+        images.push_reduced(&image)?;
     }
-    Some(images.into_iter().collect())
+    Some(Matrix::of_distinct_rows(width, images.rows()))
 }
 
-/// Divides and rounds down. Most vertices have the denominator 1, which needs no slow division of 128 bits.
-fn rounded_down(numerator: i128, denominator: i128) -> i128 {
-    if denominator == 1 { numerator } else { numerator.div_euclid(denominator) }
-}
-
-fn rounded_up(numerator: i128, denominator: i128) -> i128 {
-    if denominator == 1 { numerator } else { -numerator.saturating_neg().div_euclid(denominator) }
+/// Rounds a fraction down and up. Most need no division, or none of 128 bits, which is slow.
+fn integers_around(numerator: i128, denominator: i64) -> (i128, i128) {
+    let below = match i64::try_from(numerator) {
+        _ if denominator == 1 => numerator,
+        Ok(small) => small.div_euclid(denominator).into(),
+        Err(_) => numerator.div_euclid(denominator.into()),
+    };
+    let is_whole = below.wrapping_mul(denominator.into()) == numerator;
+    (below, below + i128::from(!is_whole))
 }
 
 fn clamped(value: i128) -> i64 {

@@ -13,7 +13,8 @@ use super::directions::simple_facets;
 use super::region::{Region, polyhedron};
 use super::steps::{Postcondition, Steps};
 use super::thresholds::Thresholds;
-use std::collections::BTreeSet;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The least limit that counts as *far*. Such a limit is the end of a type, and would give a hull facets with huge
 /// factors.
@@ -30,12 +31,14 @@ pub(super) struct Joiner<'s, 'a> {
     thresholds: &'s Thresholds,
     /// For each case of each step, the new value of each variable.
     updates: BTreeSet<Vec<Affine>>,
+    /// The answers of `is_conserved` so far. Each join asks about nearly the same sums.
+    conserved: RefCell<BTreeMap<Direction, bool>>,
 }
 
 impl<'s, 'a> Joiner<'s, 'a> {
     pub(super) fn new(steps: &'s Steps<'a>, thresholds: &'s Thresholds, postconditions: Vec<Postcondition>) -> Self {
         let updates = postconditions.into_iter().map(|postcondition| postcondition.after).collect();
-        Self { steps, thresholds, updates }
+        Self { steps, thresholds, updates, conserved: RefCell::default() }
     }
 
     /// Returns a region that contains some rows.
@@ -86,9 +89,11 @@ impl<'s, 'a> Joiner<'s, 'a> {
     /// conserved by a step with `spent += 250` and `credit -= 250`. Such a sum is likely to stay within limits.
     fn is_conserved(&self, sum: &Direction) -> bool {
         self.steps.work.add(WORK_PER_UPDATE * self.updates.len());
-        self.updates.iter().any(|after| {
-            let changes_part = sum.terms().any(|(variable, _)| after[variable] != Affine::variable(variable));
-            changes_part && sum.substituted(after).as_ref() == Some(sum)
+        *self.conserved.borrow_mut().entry(sum.clone()).or_insert_with(|| {
+            self.updates.iter().any(|after| {
+                let changes_part = sum.terms().any(|(variable, _)| after[variable] != Affine::variable(variable));
+                changes_part && sum.substituted(after).as_ref() == Some(sum)
+            })
         })
     }
 

@@ -42,7 +42,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `vector`, `affine`, `cone`, `generators`, `polyhedron` | the geometry |
+//! | `vector`, `matrix`, `affine`, `cone`, `generators`, `polyhedron` | the geometry |
 //! | `arithmetic`, `evaluation` | evaluate numbers and formulas on a polyhedron |
 //! | `clauses`, `applied_clause`, `steps` | apply the [Horn clauses](selvedge_smt::guesses::horn) of the row to a polyhedron |
 //! | `variable_sets`, `partition`, `suggested_partitions`, `precision` | the variables and the cells of an analysis |
@@ -64,6 +64,7 @@ mod fixpoint;
 mod generators;
 mod invariant;
 mod join;
+mod matrix;
 mod partition;
 mod polyhedron;
 mod precision;

@@ -38,10 +38,10 @@ impl<'w> Polyhedron<'w> {
 
     /// Adds a variable with any value, and returns it.
     pub(super) fn add_variable(&mut self) -> Affine {
-        self.work.add(WORK_PER_RAY * self.generators().rays.len());
+        self.work.add(WORK_PER_RAY * self.generators().rays.height());
         let variable = self.variable_count;
         self.variable_count += 1;
-        Rc::make_mut(&mut self.cone).free(coordinate_of(variable));
+        Rc::make_mut(&mut self.cone).free(&[coordinate_of(variable)]);
         Affine::variable(variable)
     }
 

@@ -5,35 +5,38 @@ use selvedge_spec::linear::greatest_common_divisor;
 /// Coordinates that are missing at the end are 0.
 pub(super) type Vector = Vec<i64>;
 
-/// Returns `of_one * one + of_other * other`, unless that overflows.
-pub(super) fn combination(of_one: i128, one: &[i64], of_other: i128, other: &[i64]) -> Option<Vec<i128>> {
-    let mut sum = vec![0_i128; one.len().max(other.len())];
-    for (factor, vector) in [(of_one, one), (of_other, other)] {
-        for (total, part) in sum.iter_mut().zip(vector).filter(|(_, part)| **part != 0) {
-            *total = total.checked_add(factor.checked_mul((*part).into())?)?;
-        }
+/// Adds `factor * other` to `sum`. Returns `None` after an overflow.
+pub(super) fn add_multiple(sum: &mut Vector, factor: i64, other: &[i64]) -> Option<()> {
+    sum.resize(sum.len().max(other.len()), 0);
+    for (total, part) in sum.iter_mut().zip(other) {
+        *total = (i128::from(*total) + i128::from(factor) * i128::from(*part)).try_into().ok()?;
     }
-    Some(sum)
+    Some(())
 }
 
-/// Returns the shortest vector in the same direction, unless it is too large.
-pub(super) fn reduced(vector: &[i128]) -> Option<Vector> {
-    let divisor = common_divisor(vector.iter().copied());
-    // `collect` into an `Option` would not know the length.
-    let mut parts = Vec::with_capacity(vector.len());
-    for part in vector {
-        parts.push(if divisor > 1 { part / divisor } else { *part }.try_into().ok()?);
+/// Writes `of_one * one + of_other * other` into `sum`. Returns `None` after an overflow.
+pub(super) fn combine(sum: &mut [i128], of_one: i128, one: &[i64], of_other: i128, other: &[i64]) -> Option<()> {
+    let times = |factor: i128, part: i64| match i64::try_from(factor) {
+        // This product cannot overflow, and takes one instruction.
+        Ok(small) => Some(i128::from(small) * i128::from(part)),
+        Err(_) => factor.checked_mul(part.into()),
+    };
+    for ((total, one), other) in sum.iter_mut().zip(one).zip(other) {
+        *total = times(of_one, *one)?.checked_add(times(of_other, *other)?)?;
     }
-    Some(parts)
+    Some(())
 }
 
 /// Returns the greatest common divisor, which is 0 if all numbers are.
 pub(super) fn common_divisor(numbers: impl Iterator<Item = i128>) -> i128 {
-    numbers.fold(0, |divisor, number| if divisor == 1 { 1 } else { greatest_common_divisor(divisor, number) })
-}
-
-pub(super) fn dot(one: &[i64], other: &[i64]) -> i128 {
-    one.iter().zip(other).fold(0, |sum, (one, other)| sum.saturating_add(i128::from(*one) * i128::from(*other)))
+    let mut divisor = 0;
+    for number in numbers.filter(|number| *number != 0) {
+        divisor = greatest_common_divisor(number, divisor);
+        if divisor == 1 {
+            break;
+        }
+    }
+    divisor
 }
 
 pub(super) fn negated(vector: &[i64]) -> Vector {
