@@ -123,6 +123,7 @@ pub(super) fn lifecycle(versions: Versions<'_>, before: &Entity, after: &Entity,
         table: _,
         docs: _,
         is_hidden: _,
+        pending_for: _,
     } = before;
 
     if initial_wire_names(before) != initial_wire_names(after) {

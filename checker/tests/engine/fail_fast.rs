@@ -47,10 +47,6 @@ fn each_search_stops_with_a_shortest_path_and_leaves_the_other_rules_incomplete(
             let (report, what) = (checked(&counters(guard, rule), engine), format!("{rule} {guard} {engine:?}"));
             assert_violated(&report, "r", steps, &what);
             assert_eq!(ended(&report, Verdict::Violated), ["r"], "{what}");
-            // Zones confirm a violation only at the end of their search.
-            if *guard == GUARDS[2] {
-                continue;
-            }
             assert!(report.worlds < 100 && report.not_applicable.is_empty(), "{what}: {} worlds", report.worlds);
             // An example decides its rule, and complete coverage too.
             let is_decided = |name: &&str| ["near", "far"].contains(name) || name.starts_with("every_");

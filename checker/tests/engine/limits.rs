@@ -95,7 +95,7 @@ fn with_scripted_solver(script: &str, fields: usize, options: &[&str]) -> Value 
 }
 
 /// The answer to the first question, by which the checker recognises Z3.
-const GREETING: &str = "echo sat; echo 'end of answer'";
+const GREETING: &str = "echo '(:name \"Z3\")'; echo 'end of answer'";
 
 #[test]
 fn a_solver_that_never_answers_ends_with_the_time_limit() {

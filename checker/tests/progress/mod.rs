@@ -6,6 +6,7 @@ mod counters;
 mod deadlines;
 mod hangs;
 mod kept;
+mod messages;
 mod random;
 mod random_hangs;
 mod random_rows;

@@ -47,6 +47,7 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
         key,
         table: None,
         is_hidden: false,
+        pending_for: None,
     };
 
     scope.check_distinct("field", &mut decl.key.iter().chain(&decl.fields).map(|field| &field.name));

@@ -111,6 +111,7 @@ fn ticket() -> Entity {
         resettable: None,
         table: None,
         is_hidden: false,
+        pending_for: None,
         moves: vec![move_("close", OPEN, CLOSED), move_("reopen", CLOSED, OPEN)],
         facts: Vec::new(),
     }

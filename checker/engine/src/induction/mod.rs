@@ -47,6 +47,6 @@ mod stages;
 
 pub use condition::{ConditionSolver, Satisfiability};
 pub(crate) use inference::{Guesses, needed_invariants, prove_guesses};
-pub(crate) use paths::PathTarget;
+pub(crate) use paths::{PathEffort, PathProgress, PathTarget};
 pub(crate) use prover::Prover;
 pub(crate) use ranks::RankEffort;

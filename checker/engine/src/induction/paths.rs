@@ -43,6 +43,9 @@ const QUESTION_WORK: u64 = 2_000_000;
 /// The work for all questions.
 const TOTAL_WORK: u64 = 9_000_000;
 
+/// The work after which a brief search begins no further size.
+const BRIEF_WORK: u64 = QUESTION_WORK;
+
 /// The greatest [cost](SymbolicPath::cost_of_pass) of all passes. Z3 does not count the work of reading them.
 const MAX_COST: usize = 1_200;
 
@@ -55,6 +58,30 @@ pub(crate) enum PathTarget {
     Coverage,
     /// Counterexamples, examples and premises.
     Rules,
+}
+
+/// How far a search has come through the sizes. A later round can go on from there.
+#[derive(Default)]
+pub(crate) struct PathProgress {
+    next_size: usize,
+    spent: u64,
+}
+
+/// The share of its work that a search may use in one round.
+#[derive(Clone, Copy)]
+pub(crate) enum PathEffort {
+    Brief,
+    Full,
+}
+
+impl PathProgress {
+    pub(crate) fn allows(&self, effort: PathEffort) -> bool {
+        let limit = match effort {
+            PathEffort::Brief => BRIEF_WORK,
+            PathEffort::Full => TOTAL_WORK,
+        };
+        self.next_size < SIZES.len() && self.spent < limit
+    }
 }
 
 /// A goal for which a path is being sought.
@@ -85,26 +112,28 @@ impl<'e, 'a> SolverPaths<'e, 'a> {
     }
 
     /// Looks for paths to the goals, and has each executed.
-    pub(super) fn find_paths(&mut self) -> Result<(), SolverError> {
+    pub(super) fn find_paths(&mut self, progress: &mut PathProgress, effort: PathEffort) -> Result<(), SolverError> {
         let declared = self.setting.declared_system;
         let with_logs = self.setting.system_with_logs;
 
-        let mut work = TOTAL_WORK;
         let pattern = pattern_of(with_logs, &self.runs.shortest_runs_to_outcomes());
-        for size in SIZES {
+        while progress.allows(effort) {
             let goals = self.goals();
-            if goals.is_empty() || work == 0 || self.runs.evidence.ledger.has_failed_fast() {
+            if goals.is_empty() || self.runs.evidence.ledger.has_failed_fast() {
                 break;
             }
 
+            let size = SIZES[progress.next_size];
+            progress.next_size += 1;
             if let Some(mut path) = self.empty_path(size.rows, &conditions_of(declared, &goals))
                 && path.allows(&pattern, size.loops)
                 && size.passes * path.cost_of_pass(&pattern) <= MAX_COST
             {
                 path.add_passes(&pattern, size.passes, size.loops);
-                let mut session = SmtSession::start(self.setting.options, self.setting.started, work)?;
+                let mut session =
+                    SmtSession::start(self.setting.options, self.setting.started, TOTAL_WORK - progress.spent)?;
                 self.reach_goals(&mut session, path)?;
-                work = work.saturating_sub(session.spent());
+                progress.spent += session.spent();
             }
         }
         Ok(())

@@ -4,7 +4,7 @@
 use super::claims::InductiveClaim;
 use super::explanations::explain_failures;
 use super::inference::{Guesses, InvariantSearch, prove_lemma};
-use super::paths::{PathTarget, SolverPaths};
+use super::paths::{PathEffort, PathProgress, PathTarget, SolverPaths};
 use super::proof::Houdini;
 use super::ranks::{RankEffort, Ranks};
 use super::solver::SolverError;
@@ -83,10 +83,16 @@ impl<'a> Prover<'a> {
     }
 
     /// Asks for the paths that some goals lack, and has each executed.
-    pub(crate) fn seek_paths(&mut self, runs: &mut RandomRuns<'_, 'a>, target: PathTarget) {
+    pub(crate) fn seek_paths(
+        &mut self,
+        runs: &mut RandomRuns<'_, 'a>,
+        target: PathTarget,
+        progress: &mut PathProgress,
+        effort: PathEffort,
+    ) {
         let (evidence, corpus) = runs.parts();
         self.carry_out(ProverTask::InvariantsOrPaths, evidence, |_, evidence| {
-            SolverPaths::new(RandomRuns::new(evidence, corpus), target).find_paths()
+            SolverPaths::new(RandomRuns::new(evidence, corpus), target).find_paths(progress, effort)
         });
     }
 

@@ -1,6 +1,6 @@
 //! The kinds of proof. `docs/internals/soundness.md` lists what each assumes.
 
-use selvedge_spec::ir::EntityId;
+use selvedge_spec::ir::{CommandId, EntityId};
 use std::collections::BTreeSet;
 
 /// A proof for every value and any number of rows. For a rule that asks for an example or for coverage, it shows that
@@ -33,6 +33,8 @@ pub(crate) struct Rank {
     pub(crate) measures: Vec<String>,
     /// The entities whose other rows have to make progress.
     pub(crate) helpers: BTreeSet<EntityId>,
+    /// The commands whose messages have to arrive.
+    pub(crate) messages: BTreeSet<CommandId>,
     /// The indices of the proved rules.
     pub(crate) rules: BTreeSet<usize>,
 }

@@ -103,7 +103,7 @@ impl CheckMethod for HangMethod {
                 seek_hangs(&mut attempt.runs());
                 #[cfg(feature = "solver")]
                 if attempt.evidence.goals().has_dead_end() {
-                    super::solver_methods::seek_paths_for_rules(attempt);
+                    super::solver_methods::seek_paths_for_rules(attempt, crate::induction::PathEffort::Full);
                 }
             }),
             _ => None,

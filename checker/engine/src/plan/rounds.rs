@@ -5,7 +5,7 @@
 //! | 1 `Quick` | short | may pause | kept, random | | | | | |
 //! | 2 `Guided` | | | guided | | | | | |
 //! | 3 `Plain` | | ends, explains | | to outcomes | plain | first | of one row | small |
-//! | 4 `Numeric` | | | swarm¹ | for rules² | polyhedra | | | all of one row |
+//! | 4 `Numeric` | | | swarm¹ | for rules, briefly² | polyhedra | | | all of one row |
 //! | 5 `Wide` | | | guided² | | wide | | | |
 //! | 6 `Long` | | | tenfold swarm¹ | for rules | | again | of any rows | |
 //! | 7 `Last` | long | explains | | | | | | for liveness |

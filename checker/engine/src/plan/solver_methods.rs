@@ -2,7 +2,7 @@
 
 use super::rounds::{CheckMethod, Round, RoundWork, Workspace};
 use crate::evidence::PathGoal;
-use crate::induction::{Guesses, PathTarget, Prover, RankEffort};
+use crate::induction::{Guesses, PathEffort, PathProgress, PathTarget, Prover, RankEffort};
 use crate::runs::RandomRuns;
 
 /// What these methods keep from one round to the next.
@@ -11,6 +11,8 @@ pub(super) struct SolverState<'a> {
     pub(super) prover: Prover<'a>,
     /// The paths that rules still lacked after the solver was last asked for them.
     unreached_goals: Vec<PathGoal>,
+    /// The progress of the search for them.
+    paths: PathProgress,
     /// The number of claims that the last full search for ranks could assume.
     claims_at_rank_search: Option<usize>,
 }
@@ -55,29 +57,39 @@ impl CheckMethod for PathMethod {
     fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<RoundWork> {
         let goals = attempt.evidence.goals();
         // A proof changes the goals: its rule needs a path to the premise, and leaves more of the budget to the others.
-        let has_new_goals = || {
+        let has_work = |effort| {
             let of_rules = goals.of_rules();
-            !of_rules.is_empty() && of_rules != attempt.solver.unreached_goals
+            !of_rules.is_empty() && (of_rules != attempt.solver.unreached_goals || attempt.solver.paths.allows(effort))
         };
         match round {
             _ if attempt.solver.prover.has_failed() => None,
-            Round::Plain if !goals.of_coverage().is_empty() => {
-                Some(|attempt| seek_paths(attempt, PathTarget::Coverage))
+            Round::Plain if !goals.of_coverage().is_empty() => Some(|attempt| {
+                let runs = &mut RandomRuns::new(attempt.evidence, &mut attempt.corpus);
+                attempt.solver.prover.seek_paths(
+                    runs,
+                    PathTarget::Coverage,
+                    &mut PathProgress::default(),
+                    PathEffort::Full,
+                );
+            }),
+            Round::Numeric if !attempt.needs_one_row() && has_work(PathEffort::Brief) => {
+                Some(|attempt| seek_paths_for_rules(attempt, PathEffort::Brief))
             }
-            Round::Numeric if !attempt.needs_one_row() && has_new_goals() => Some(seek_paths_for_rules),
-            Round::Long if has_new_goals() => Some(seek_paths_for_rules),
+            Round::Long if has_work(PathEffort::Full) => {
+                Some(|attempt| seek_paths_for_rules(attempt, PathEffort::Full))
+            }
             _ => None,
         }
     }
 }
 
-pub(super) fn seek_paths_for_rules(attempt: &mut Workspace<'_, '_>) {
-    seek_paths(attempt, PathTarget::Rules);
-    attempt.solver.unreached_goals = attempt.evidence.goals().of_rules();
-}
-
-fn seek_paths(attempt: &mut Workspace<'_, '_>, target: PathTarget) {
-    attempt.solver.prover.seek_paths(&mut RandomRuns::new(attempt.evidence, &mut attempt.corpus), target);
+pub(super) fn seek_paths_for_rules(attempt: &mut Workspace<'_, '_>, effort: PathEffort) {
+    let SolverState { prover, unreached_goals, paths, .. } = &mut attempt.solver;
+    if *unreached_goals != attempt.evidence.goals().of_rules() {
+        *paths = PathProgress::default();
+    }
+    prover.seek_paths(&mut RandomRuns::new(attempt.evidence, &mut attempt.corpus), PathTarget::Rules, paths, effort);
+    *unreached_goals = attempt.evidence.goals().of_rules();
 }
 
 /// Guesses the invariants that a rule needs to be inductive.

@@ -37,6 +37,8 @@ pub(super) fn proof_text(system: &System, proof: &Proof) -> String {
             )];
             let helpers = rank.helpers.iter().map(|entity| &system.entity(*entity).name);
             parts.extend(helpers.map(|entity| format!("it needs the progress of other rows of `{entity}`")));
+            let receivers = rank.messages.iter().map(|id| &system.command(*id).name);
+            parts.extend(receivers.map(|command| format!("it needs the delivery of messages to `{command}`")));
             parts.extend(rank.rules.iter().map(|rule| format!("it needs the rule `{}`", system.rules[*rule].name)));
             parts.join("; ")
         }
@@ -85,7 +87,7 @@ pub(super) fn gaps_text(entry: &Entry, attempt: &Attempt, gaps: &Gaps) -> String
 
 fn missing_rank_text(missing: Option<&MissingRank>) -> String {
     match missing {
-        None => "a rank needs Z3, and `P leads to Q` about each row with a fair command or a timer".to_owned(),
+        None => "a rank needs Z3, and `P leads to Q` about each row with a fair command, a timer, or a message that is never rejected".to_owned(),
         Some(MissingRank::NotFound) => "Z3 found no rank that shows progress for every value".to_owned(),
         Some(MissingRank::DeadlineTooLate(timer)) => format!(
             "a deadline of `{timer}` may lie after the year 4000, and so never pass: limit it by a guard or a type"

@@ -3,6 +3,7 @@
 //! The row *waits* from a world in which it satisfies `P`, until it satisfies `Q` or is deleted. A fair run in which it
 //! waits forever is a *hang*.
 
+use crate::simulation::pending::is_sure_to_arrive;
 use selvedge_spec::interpret::{Row, Scope, World};
 use selvedge_spec::ir::build::{all, not};
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, OutcomeId, RuleBody, System};
@@ -57,9 +58,16 @@ impl<'a> RowLiveness<'a> {
         self.premise.relates_rows() || self.goal.relates_rows()
     }
 
-    /// Returns true if the wait may depend on other rows: by the rule, a command, or an assumption about any row.
+    /// Returns true if the wait may depend on other rows: by the rule, a command, a message, or an assumption about any row.
     pub(crate) fn involves_other_rows(&self) -> bool {
-        self.reads_other_rows() || self.system.relates_rows() || self.fair.iter().any(|fair| fair.any_row)
+        self.reads_other_rows()
+            || self.system.relates_rows()
+            || self.has_sure_message()
+            || self.fair.iter().any(|fair| fair.any_row)
+    }
+
+    fn has_sure_message(&self) -> bool {
+        (0..self.system.commands.len()).any(|id| is_sure_to_arrive(self.system, CommandId(id)))
     }
 
     /// Returns true if each run that is fair for this rule is fair for another one too.
@@ -108,11 +116,13 @@ impl<'a> RowLiveness<'a> {
         commands.filter(|id| self.system.command(*id).entity == self.entity).collect()
     }
 
-    /// Returns true if the row has a fair command or a timer, or involves rows that have one. A proof that the row cannot
+    /// Returns true if the row has a fair command or a timer, or involves rows that have one, or messages. A proof that the row cannot
     /// wait forever needs one, as the step that is sure to bring it nearer to the goal.
     pub(crate) fn has_fairness(&self) -> bool {
         let has_own = !self.fair_commands().is_empty() || self.timers().next().is_some();
-        has_own || (self.involves_other_rows() && (!self.fair.is_empty() || self.system.has_timers()))
+        has_own
+            || (self.involves_other_rows()
+                && (!self.fair.is_empty() || self.system.has_timers() || self.has_sure_message()))
     }
 
     /// Lists the fields that the rule, a guard or a timer reads, and those from which they are computed.

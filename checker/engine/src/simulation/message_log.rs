@@ -11,18 +11,22 @@
 //! The solver chooses the key of a new row. It may replace an older row, which only adds runs. No interpreter executes
 //! these commands: a [simulation](super::simulation) executes the declared ones, and fills the logs itself.
 
+use super::hidden_rows::{EmittedBy, created, emissions_of, emitted_by, hidden_entity, hidden_field, input};
+use super::pending::PendingFlags;
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::build::{all, any, compare};
 use selvedge_spec::ir::{
-    Assignment, Command, Comparison, Effect, Emission, Entity, EntityId, EventId, Expr, Fact, Facts, Field, FieldId,
-    Known, Lookup, LoweredSystem, Name, Outcome, Path, Presence, RelatedChange, Root, Slot, SpanId, State, StateId,
-    Step, System, Target, Type, ValueExpr, declared_paths,
+    Command, Comparison, Entity, EntityId, EventId, Expr, Field, FieldId, Lookup, LoweredSystem, Path, Root, Slot,
+    StateId, Step, System, Type, ValueExpr, declared_paths,
 };
 use std::sync::Arc;
 
 /// The logs of a declaration.
 #[derive(Default)]
-pub(crate) struct MessageLogs(Vec<MessageLog>);
+pub(crate) struct MessageLogs {
+    of_events: Vec<MessageLog>,
+    pub(super) pending: PendingFlags,
+}
 
 struct MessageLog {
     event: EventId,
@@ -30,13 +34,6 @@ struct MessageLog {
     /// The entities whose rows emit the event without naming themselves in it. After the fields of the event, a row of
     /// the log has a key for each.
     senders: Vec<EntityId>,
-}
-
-/// An event in an outcome, with the row that emits it.
-struct EmittedBy<'o> {
-    emission: &'o Emission,
-    entity: EntityId,
-    key: Path,
 }
 
 /// Lists the rows of a world without those of the logs, whose entities are numbered after the declared ones.
@@ -62,16 +59,17 @@ impl MessageLogs {
                 let log =
                     MessageLog { event, entity: EntityId(system.entities.len()), senders: senders(declared, event) };
                 system.entities.push(log.to_entity(declared));
-                logs.0.push(log);
+                logs.of_events.push(log);
             }
         }
 
         for command in &mut system.commands {
-            for log in &logs.0 {
+            for log in &logs.of_events {
                 log.require_row(command, declared);
                 log.add_rows(command);
             }
         }
+        logs.pending = PendingFlags::add_to(&mut system, declared);
         (Arc::new(system), logs)
     }
 
@@ -83,7 +81,7 @@ impl MessageLogs {
         values: &[Option<Value>],
         sender: &(EntityId, Value),
     ) {
-        let Some(log) = self.0.iter().find(|log| log.event == event) else { return };
+        let Some(log) = self.of_events.iter().find(|log| log.event == event) else { return };
         let (sender_entity, key) = sender;
         let sender_keys =
             log.senders.iter().map(|entity| if entity == sender_entity { Some(key.clone()) } else { None });
@@ -106,23 +104,7 @@ impl MessageLog {
             fields.push(self.sender_field(system, *sender, &fields));
         }
 
-        let state = State { name: hidden_name("Sent", at), docs: String::new(), is_final: true, wire: "Sent".into() };
-        let unknown = Facts { fields: vec![Fact { presence: Presence::Either, value: Known::Any }; fields.len()] };
-        Entity {
-            name: hidden_name(&format!("emitted {}", event.name), at),
-            docs: String::new(),
-            key: hidden_field("its number", Type::Int, at),
-            fields,
-            states: vec![state],
-            groups: Vec::new(),
-            initial: vec![StateId(0)],
-            derives: Vec::new(),
-            resettable: None,
-            moves: Vec::new(),
-            facts: vec![Some(unknown)],
-            table: None,
-            is_hidden: true,
-        }
+        hidden_entity(&format!("emitted {}", event.name), hidden_field("its number", Type::Int, at), fields)
     }
 
     /// Creates the field for the key of a sender, with a name that none of the `earlier` fields has. It is optional if
@@ -173,17 +155,7 @@ impl MessageLog {
         let row = self.add_row_input(command, "the new");
         for (outcome, values) in command.outcomes.iter_mut().zip(values) {
             let Some(values) = values else { continue };
-            let at = outcome.name.at;
-            let sets =
-                values.into_iter().enumerate().map(|(index, value)| Assignment { field: FieldId(index), value, at });
-            outcome.also.push(RelatedChange {
-                target: Target::One(row.clone()),
-                effect: Effect::Create(StateId(0)),
-                sets: sets.collect(),
-                clears: Vec::new(),
-                emits: Vec::new(),
-                at,
-            });
+            outcome.also.push(created(row.clone(), values, outcome.name.at));
         }
     }
 
@@ -216,25 +188,6 @@ fn senders(system: &System, event: EventId) -> Vec<EntityId> {
     senders
 }
 
-fn emissions_of(system: &System, event: EventId) -> impl Iterator<Item = EmittedBy<'_>> {
-    let outcomes = system.commands.iter().flat_map(|command| command.outcomes.iter().map(move |it| (command, it)));
-    outcomes.filter_map(move |(command, outcome)| emitted_by(command, outcome, event))
-}
-
-/// Finds an event in an outcome. If the event sends a command, the analysis allows it only once in an outcome, and
-/// never within `also each`.
-fn emitted_by<'o>(command: &Command, outcome: &'o Outcome, event: EventId) -> Option<EmittedBy<'o>> {
-    if let Some(emission) = outcome.emits.iter().find(|emission| emission.event == event) {
-        return Some(EmittedBy { emission, entity: command.entity, key: input(command.key_input) });
-    }
-
-    outcome.also.iter().find_map(|also| {
-        let emission = also.emits.iter().find(|emission| emission.event == event)?;
-        let Target::One(row) = &also.target else { unreachable!("`also each` emits no message") };
-        Some(EmittedBy { emission, entity: row.entity, key: row.key.clone() })
-    })
-}
-
 fn equal(one: &Path, other: &Path) -> Expr {
     compare(Comparison::Eq, Expr::Path(one.clone()), Expr::Path(other.clone()))
 }
@@ -243,17 +196,4 @@ fn equal_or_both_absent(one: &Path, other: &Path) -> Expr {
     let is_absent = |path: &Path| Expr::Is(path.clone(), false);
     let is_present = |path: &Path| Expr::Is(path.clone(), true);
     any([all([is_absent(one), is_absent(other)]), all([is_present(one), is_present(other), equal(one, other)])])
-}
-
-fn input(index: usize) -> Path {
-    Path { root: Root::Input, steps: vec![Step::Input(index)] }
-}
-
-/// Creates a name. One with a space cannot be the name of a declared item.
-fn hidden_name(text: &str, at: SpanId) -> Name {
-    Name { text: text.to_owned(), at }
-}
-
-fn hidden_field(name: &str, ty: Type, at: SpanId) -> Field {
-    Field { name: hidden_name(name, at), ty, optional: false, wire: name.to_owned(), docs: String::new(), column: None }
 }

@@ -7,8 +7,10 @@
 //! it. The outbox first sends it to the outside systems, and then *routes* it: it executes all receiving commands of
 //! the service in one transaction. The ordered messages of one row wait for each other.
 
+mod hidden_rows;
 mod message_log;
 pub(crate) mod numbers;
+pub(crate) mod pending;
 mod run;
 pub(crate) mod tenants;
 
@@ -16,6 +18,7 @@ pub(crate) use message_log::{MessageLogs, declared_rows};
 pub(crate) use run::{MAX_SHORTENED, Run};
 
 use crate::state_graph::Cell;
+use pending::addressed_key;
 use selvedge_spec::interpret::{self, Input, StepResult, Value, World};
 use selvedge_spec::ir::{CLOCK_END, Command, CommandId, EntityId, EventId, Outcome, System, sends_message};
 
@@ -196,6 +199,7 @@ impl<'a> Simulation<'a> {
             interpret::apply(&mut self.world, &step);
             taken.has_effect |= self.world != before;
         }
+        self.logs.pending.clear(&mut self.world, id, &step.key);
         taken.has_effect |= self.emit(&step);
         if step.error.is_none() { Acceptance::Accepted } else { Acceptance::Rejected }
     }
@@ -216,6 +220,10 @@ impl<'a> Simulation<'a> {
             self.logs.record(&mut self.world, *event, values, &sender);
 
             let (entity, key) = sender;
+            for id in &owed {
+                let addressed = addressed_key(self.system.command(*id), values);
+                self.logs.pending.set(&mut self.world, *id, &addressed);
+            }
             let source = if self.system.is_outside(entity) {
                 MessageSource::OutsideSystem
             } else {
@@ -263,8 +271,8 @@ impl<'a> Simulation<'a> {
     fn is_held_back(&self, index: usize) -> bool {
         let message = &self.messages[index];
         let is_ordered = |message: &Message| !self.system.events[message.event.0].is_unordered;
-        let mut earlier_of_row = self.messages[..index].iter().filter(|earlier| earlier.source == message.source);
-        is_ordered(message) && earlier_of_row.any(|earlier| is_ordered(earlier) && !earlier.owed.is_empty())
+        let mut earlier_owed = self.messages[..index].iter().filter(|earlier| !earlier.owed.is_empty());
+        is_ordered(message) && earlier_owed.any(|earlier| is_ordered(earlier) && earlier.source == message.source)
     }
 
     /// Delivers a message with these inputs: one that is owed, or else one that can be repeated.

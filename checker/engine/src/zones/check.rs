@@ -125,7 +125,7 @@ impl<'a> ZoneCheck<'a> {
         self.check_finite_runs(&mut model, &mut Prober::new(input, None), &mut work)?;
 
         // More work is of no use if the check is to end at a violation that it already has.
-        if work.is_exceeded() && self.fails_fast(input.rules) {
+        if (work.is_exceeded() || self.stop == Some(Stop::Violation)) && self.fails_fast(input.rules) {
             self.stop = Some(Stop::Violation);
             return Ok(ZoneProgress::Ended);
         }

@@ -14,6 +14,7 @@ use super::model::TimedModel;
 use super::probe::Prober;
 use super::search::{Precision, ZoneSearch};
 use super::{ZoneCheck, refinement_budget};
+use crate::limits::Stop;
 use crate::rules::TimerRule;
 use crate::search::Observation;
 use std::collections::{BTreeMap, BTreeSet};
@@ -43,9 +44,18 @@ impl ZoneCheck<'_> {
         prober: &mut Prober<'_>,
         work: &mut WorkLimit,
     ) -> Result<(), String> {
-        let precision = Precision { reach: FIRST_REACH, doubted: &BTreeSet::new(), budget: usize::MAX };
+        let stops_at_violation = self.task.limits.fail_fast;
+        let mut precision =
+            Precision { reach: FIRST_REACH, doubted: &BTreeSet::new(), budget: usize::MAX, stops_at_violation };
         let search = search_until_drifts_are_known(model, prober, &precision, work)?;
         let mut best = self.replay(model, search);
+
+        // If the violation at which it has stopped has no real run of that length, the whole search has to decide.
+        if best.search.stop == Some(Stop::Violation) && (best.may_be_shorter || !self.fails_fast(model.input.rules)) {
+            precision.stops_at_violation = false;
+            let search = search_until_drifts_are_known(model, prober, &precision, work)?;
+            best = self.replay(model, search);
+        }
         if best.search.stop.is_none() && (best.may_be_shorter || self.has_serious_doubt(&best)) {
             best = self.refine(model, prober, work, best)?;
         }
@@ -81,7 +91,12 @@ impl ZoneCheck<'_> {
 
         for reach in REFINED_REACHES {
             doubted.extend(best.doubts.keys());
-            let search = ZoneSearch::run(model, prober, &Precision { reach, doubted: &doubted, budget }, work)?;
+            let search = ZoneSearch::run(
+                model,
+                prober,
+                &Precision { reach, doubted: &doubted, budget, stops_at_violation: false },
+                work,
+            )?;
             // Real runs count even if they come from a search that a limit has cut off.
             let refined = self.replay(model, search);
             if refined.search.stop.is_some() {

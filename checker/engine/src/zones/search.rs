@@ -18,6 +18,7 @@ use super::model::TimedModel;
 use super::probe::{ProbeFault, Prober};
 use super::route::{Leg, Route};
 use super::standstill::Standstills;
+use super::summary::is_violation;
 use super::widening::Widening;
 use super::zone::Zone;
 use crate::limits::Stop;
@@ -37,6 +38,8 @@ pub(super) struct Precision<'a> {
     pub(super) doubted: &'a BTreeSet<Observation>,
     /// The maximum number of nodes.
     pub(super) budget: usize,
+    /// True if the search ends with the first depth at which zones show a violation, which may have no real run.
+    pub(super) stops_at_violation: bool,
 }
 
 impl Precision<'_> {
@@ -166,6 +169,7 @@ impl Pass<'_, '_, '_> {
         }
 
         let mut node = 0;
+        let mut last_depth = 0;
         loop {
             let count = self.found.nodes.count();
             let is_done = node == count || self.found.stop.is_some();
@@ -174,7 +178,9 @@ impl Pass<'_, '_, '_> {
             }
 
             let ZoneNode { shape, depth, is_subsumed, .. } = *self.found.nodes.get(node);
-            if !is_subsumed {
+            if depth > std::mem::replace(&mut last_depth, depth) && self.must_stop_for_violation() {
+                self.found.stop = Some(Stop::Violation);
+            } else if !is_subsumed {
                 match control.check_limits(self.model, shape, depth, count) {
                     None => self.expand(node, Expansion::Full)?,
                     Some(limit) => self.expand_at_limit(node, limit)?,
@@ -183,6 +189,11 @@ impl Pass<'_, '_, '_> {
             task.watch.expanded(1);
             node += 1;
         }
+    }
+
+    fn must_stop_for_violation(&self) -> bool {
+        let rules = self.model.input.rules;
+        self.precision.stops_at_violation && self.found.sightings.keys().any(|shown| is_violation(rules, *shown))
     }
 
     /// Evaluates the rules and views of a node at which the search has reached a limit.

@@ -210,7 +210,7 @@ pub(super) fn written_rule(system: &System, rule: RuleId) -> Option<&Rule> {
 
 /// Returns true if an observation violates a rule. `Decides` is a counterexample or an example, depending on the kind
 /// of the rule, and `Fails` means that the rule cannot be evaluated.
-fn is_violation(rules: &CompiledRules, observation: Observation) -> bool {
+pub(super) fn is_violation(rules: &CompiledRules, observation: Observation) -> bool {
     let (Observation::Decides(rule) | Observation::Fails(rule)) = observation else { return false };
     let cannot_be_evaluated = matches!(observation, Observation::Fails(_));
     rules.is_violation(rule, cannot_be_evaluated)

@@ -32,7 +32,22 @@ pub(super) fn links_of(flow: &ValueFlow<'_>, entity: EntityId, restated: &Restat
             links.extend(built_links(flow, entity, target));
         }
     }
+    links.extend(links_to_flags(flow.places.system, entity, &links));
     links
+}
+
+/// Lists the flags of the messages that may be pending for a row, or for one to which it has a link.
+fn links_to_flags(system: &System, entity: EntityId, links: &[Lookup]) -> Vec<Lookup> {
+    let own = Lookup { entity, key: column(ROW, Slot::Key) };
+    let mut found = Vec::new();
+    for (index, flags) in system.entities.iter().enumerate() {
+        let Some(receiver) = flags.pending_for else { continue };
+        let addressed = links.iter().chain([&own]).filter(|link| link.entity == system.command(receiver).entity);
+        for link in addressed {
+            add_new(&mut found, Lookup { entity: EntityId(index), key: link.key.clone() });
+        }
+    }
+    found
 }
 
 /// Lists the entities without the hidden ones for messages.

@@ -118,8 +118,8 @@ pub fn is_aggregate(expr: &Expr) -> bool {
 pub(crate) fn fields_of<'s>(system: &'s System, entity: EntityId, root: &Root) -> Vec<(Path, &'s Field)> {
     let declared = system.entity(entity);
     let mut all = Vec::new();
-    // A hidden entity logs messages, and its key has no meaning.
-    if !system.is_hidden(entity) {
+    // The key of a log of messages has no meaning.
+    if !system.is_hidden(entity) || declared.pending_for.is_some() {
         all.push((column(root.clone(), Slot::Key), &declared.key));
     }
     let fields = declared.fields.iter().enumerate();

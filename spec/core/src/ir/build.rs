@@ -1,6 +1,6 @@
 //! Constructors of expressions. They simplify nothing, so the result is evaluated and printed as it was built.
 
-use super::{Arithmetic, Comparison, Expr};
+use super::{Arithmetic, Comparison, Expr, FieldId, Path, Root, Slot, Step};
 
 /// Creates `!condition`.
 #[must_use]
@@ -36,4 +36,12 @@ pub fn compare(comparison: Comparison, left: Expr, right: Expr) -> Expr {
 #[must_use]
 pub fn compute(operation: Arithmetic, left: Expr, right: Expr) -> Expr {
     Expr::Arithmetic(operation, Box::new(left), Box::new(right))
+}
+
+/// Returns the condition that a row of an entity for [pending messages](super::Entity::pending_for) exists, and has its
+/// only field set.
+#[must_use]
+pub fn is_pending(row: Root) -> Expr {
+    let flag = Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(FieldId(0)))] };
+    all([Expr::Exists(row, true), Expr::Path(flag)])
 }

@@ -33,6 +33,9 @@ pub struct Entity {
     /// True if the author did not declare the entity: its rows hold the messages of a
     /// [`LoweredSystem`](super::LoweredSystem).
     pub is_hidden: bool,
+    /// For a hidden entity of the proofs, the command for which it notes whether a message is pending. It has the keys
+    /// of the rows that the command addresses.
+    pub pending_for: Option<super::CommandId>,
 }
 
 /// The claim that every row of an entity can return to an initial state from each state that is not final.

@@ -97,7 +97,7 @@ impl<'a> Attempts<'_, 'a> {
         let enabling = own.assumptions.iter().map(|assumption| assumption.enabling.condition.clone());
         let awaited: Vec<_> = [self.rule.goal.clone()].into_iter().chain(enabling).collect();
         let mut sets = row_sets(flow, self.rule.entity, self.rule.fair, &awaited);
-        sets.retain(|set| self.questions.formulas.can_state(&set.has_member(), waiting));
+        sets.retain(|set| self.questions.formulas.can_state(&set.has_member, waiting));
 
         let mut rows = BTreeMap::from([(waiting, own)]);
         for helper in sets.iter().map(ProofRow::helper).collect::<BTreeSet<_>>() {
@@ -172,11 +172,12 @@ impl<'a> Attempts<'_, 'a> {
         let own = ProofRow::waiting(rule.entity);
         let waiting = waiting_rows(rule, self.questions, reachable, flags[&own].clone(), &rows[&own].assumptions)?;
         let dead_ends = self.dead_ends.as_deref_mut();
-        Elimination { rule, questions: self.questions, rows, flags, sets, dead_ends }.run(&waiting, reachable)
+        let system = self.questions.formulas.system();
+        Elimination { rule, system, questions: self.questions, rows, flags, sets, dead_ends }.run(&waiting, reachable)
     }
 
     fn flags(&self, row: ProofRow, kind: Flags) -> Vec<Expr> {
-        let system = self.rule.system;
+        let system = self.questions.formulas.system();
         let goal = if row.role == Role::Waiting { Some(self.rule.goal) } else { None };
         let comparisons = match kind {
             Flags::None => return Vec::new(),
@@ -189,7 +190,7 @@ impl<'a> Attempts<'_, 'a> {
     /// Lists the measures of a row in groups, which are tried in turn. The first group repeats those measures of the
     /// other groups that the proof file names.
     fn measures(&self, row: ProofRow) -> Vec<Vec<Measure>> {
-        let system = self.rule.system;
+        let system = self.questions.formulas.system();
         let mut groups = measures(system, row.entity, &self.read_fields(row));
         if row.role == Role::Helper {
             for measure in groups.iter_mut().flatten() {
@@ -205,7 +206,7 @@ impl<'a> Attempts<'_, 'a> {
         if row.role == Role::Waiting {
             self.rule.read_fields()
         } else {
-            influencing_fields(self.rule.system, row.entity, &[])
+            influencing_fields(self.questions.formulas.system(), row.entity, &[])
         }
     }
 }

@@ -15,8 +15,8 @@ use super::suffix::{Fact, Remainder, Suffix};
 use crate::ledger::Rank;
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::guesses::progress::{Measure, RowSet};
-use selvedge_spec::ir::Expr;
 use selvedge_spec::ir::build::{all, not};
+use selvedge_spec::ir::{Expr, System};
 use std::collections::BTreeMap;
 
 /// The maximum number of stuck components that are reported.
@@ -57,6 +57,8 @@ enum Move<'p> {
 
 pub(super) struct Elimination<'p, 'a> {
     pub(super) rule: RowLiveness<'a>,
+    /// The system with the hidden entities for messages.
+    pub(super) system: &'a System,
     pub(super) questions: &'p mut RowQuestions<'a>,
     /// The waiting row, and a helper for each entity of the `sets`.
     pub(super) rows: &'p BTreeMap<ProofRow, RowArguments>,
@@ -168,7 +170,7 @@ impl<'p> Elimination<'p, '_> {
         rank: &mut Rank,
     ) -> Result<Option<Fact<'p>>, Abort> {
         for row in suffix.rows() {
-            let entity = self.rule.system.entity(row.entity);
+            let entity = self.system.entity(row.entity);
             let mut search = MeasureSearch { questions: self.questions, row, entity, remainder };
             if let Some(measure) = search.further_constant(&self.rows[&row].measures, suffix)? {
                 rank.add(&measure.text);
@@ -190,14 +192,16 @@ impl<'p> Elimination<'p, '_> {
             if has_step_that(SetChange::Enters, set, self.questions, remainder)? {
                 return Ok(None);
             }
-            rank.add(&set.text);
+            if self.system.entity(set.entity).pending_for.is_none() {
+                rank.add(&set.text);
+            }
             return Ok(Some(Fact::SameMembers(set)));
         }
 
         // No row leaves the set. So it stays empty, or has a member for ever, which has to be refuted.
         let helper = ProofRow::helper(set);
         let with_helper = suffix.with(Fact::HasHelper(set));
-        let regions = members(self.rule.system, self.questions, helper, self.flags[&helper].clone(), &with_helper)?;
+        let regions = members(self.system, self.questions, helper, self.flags[&helper].clone(), &with_helper)?;
         let nodes = regions.nodes();
         let mut findings = SuffixFindings { rank: rank.clone(), stuck: Vec::new() };
         self.eliminate(&regions, &nodes, &with_helper, &mut findings)?;
@@ -206,8 +210,10 @@ impl<'p> Elimination<'p, '_> {
         }
 
         *rank = findings.rank;
-        if !nodes.is_empty() {
-            rank.helpers.insert(set.entity);
+        match self.system.entity(set.entity).pending_for {
+            _ if nodes.is_empty() => {}
+            Some(receiver) => _ = rank.messages.insert(receiver),
+            None => _ = rank.helpers.insert(set.entity),
         }
         Ok(Some(Fact::Empty(set)))
     }

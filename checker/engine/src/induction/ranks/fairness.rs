@@ -9,19 +9,20 @@ use super::suffix::Remainder;
 use crate::rules::row_liveness::{RowLiveness, covers};
 use selvedge_smt::encoding::{and, or};
 use selvedge_smt::guesses::enabling::{Enabling, Sight};
-use selvedge_spec::ir::{CommandId, Due, Expr};
+use selvedge_spec::ir::build::is_pending;
+use selvedge_spec::ir::{CommandId, Due, Expr, Root};
 use std::collections::BTreeSet;
 
 /// The part of the declaration that gives an assumption.
 #[derive(Clone, Copy)]
 pub(super) enum Source {
-    /// A timer, or the first command of an assumption of fairness.
+    /// A timer, the receiver of a message, or the first command of an assumption of fairness.
     Command(CommandId),
     /// The proved rule with this index.
     Rule(usize),
 }
 
-/// An assumption of fairness about a row. A timer is a weak one.
+/// An assumption of fairness about a row. A timer and a pending message are weak ones.
 pub(super) struct Assumption {
     row: ProofRow,
     pub(super) source: Source,
@@ -64,6 +65,14 @@ impl Assumption {
                 let executes = on_row(step.is_answered_by(|id, outcome| id == timer && outcome != Due::NOT_DUE));
                 all.push(Self { row, source: Source::Command(timer), is_strong: false, executes, enabling });
             }
+        }
+
+        // While a flag is set, a message is owed. The step that accepts it changes the row of the flag.
+        if let Some(receiver) = formulas.system().entity(row.entity).pending_for {
+            let executes = and(&[step.is_answered_by(|id, _| id == receiver), step.has_effect.clone()]);
+            let enabling =
+                Enabling { condition: is_pending(Root::Bound(0)), deadlines: BTreeSet::new(), too_late: None };
+            all.push(Self { row, source: Source::Command(receiver), is_strong: false, executes, enabling });
         }
         all
     }

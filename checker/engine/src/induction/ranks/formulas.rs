@@ -11,7 +11,7 @@ use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::encoding::{and, or};
 use selvedge_smt::guesses::enabling::Sight;
 use selvedge_smt::guesses::progress::RowSet;
-use selvedge_spec::ir::{EntityId, Expr, Root};
+use selvedge_spec::ir::{EntityId, Expr, Root, System};
 use selvedge_spec::places::ValuePlaces;
 use std::collections::BTreeMap;
 
@@ -148,6 +148,11 @@ impl<'a> RowFormulas<'a> {
             numbers: BTreeMap::new(),
             abbreviations: BTreeMap::new(),
         }
+    }
+
+    /// Returns the system with the hidden entities for messages. A helper can be one of their rows.
+    pub(super) fn system(&self) -> &'a System {
+        self.script.places.system
     }
 
     pub(super) fn sight(&self) -> Sight {

@@ -32,6 +32,8 @@
 //!    `free + count(running jobs) == 8` excludes it. If that is not proved yet, the caller gets a *lemma* to prove: that
 //!    no run reaches the dead end.
 //!
+//! A message is a helper too: the row of its [flag](crate::simulation::pending) cannot stay set for ever.
+//!
 //! To tell cases apart, rows are divided into *nodes* by their state and a few *flags*, which are small fields or
 //! comparisons. A suffix stays within one strongly connected *component* of nodes, so each gets a proof of its own.
 //!

@@ -93,7 +93,7 @@ impl<'p> Suffix<'p> {
         for fact in &self.facts {
             match fact {
                 Fact::Never(row, condition) if row.role == Role::Waiting => conditions.push(not((*condition).clone())),
-                Fact::Empty(set) => conditions.push(not(set.has_member())),
+                Fact::Empty(set) => conditions.push(not(set.has_member.clone())),
                 Fact::Never(..) | Fact::Constant(..) | Fact::SameMembers(_) | Fact::HasHelper(_) => {}
             }
         }
@@ -107,7 +107,7 @@ impl Fact<'_> {
         match self {
             Self::Never(row, condition) => Some(formulas.fails(condition, row.at(moment))),
             Self::HasHelper(set) => Some(formulas.is_member(set, ProofRow::helper(set).at(moment))),
-            Self::Empty(set) => Some(formulas.fails(&set.has_member(), formulas.waiting.at(moment))),
+            Self::Empty(set) => Some(formulas.fails(&set.has_member, formulas.waiting.at(moment))),
             Self::Constant(..) | Self::SameMembers(_) => None,
         }
     }

@@ -20,6 +20,13 @@ const END: &str = "end of answer";
 /// An empty pipe takes this many bytes without waiting for its reader, on every system.
 const PIPE_BYTES: usize = 4096;
 
+/// The settings of glibc's allocator. Other systems ignore them.
+const ALLOCATOR_VARIABLE: &str = "GLIBC_TUNABLES";
+
+/// At each reset, Z3 frees and allocates large tables. If it keeps that memory, in large pages, it saves a sixth of its time.
+const ALLOCATOR_SETTINGS: &str =
+    "glibc.malloc.hugetlb=1:glibc.malloc.trim_threshold=268435456:glibc.malloc.mmap_threshold=33554432";
+
 pub(super) struct SolverProcess {
     program: PathBuf,
     child: Child,
@@ -32,7 +39,8 @@ impl SolverProcess {
     pub(super) fn start(options: &Options, check_limits: CheckLimits<'_>) -> Result<Self, SolverError> {
         let program = &options.unbounded.solver.clone().or_else(z3_beside_program).unwrap_or_else(|| "z3".into());
         let mut process = Self::spawn(program)?;
-        if process.send("(check-sat)", check_limits).is_ok_and(|answer| answer == ["sat"]) {
+        // Unlike a question, this needs no context, whose creation takes Z3 five times as long as its start.
+        if process.send("(get-info :name)", check_limits).is_ok_and(|answer| answer == ["(:name \"Z3\")"]) {
             Ok(process)
         } else {
             check_limits()?;
@@ -41,8 +49,11 @@ impl SolverProcess {
     }
 
     fn spawn(program: &Path) -> Result<Self, SolverError> {
-        let spawned =
-            Command::new(program).arg("-in").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
+        let mut command = Command::new(program);
+        if std::env::var_os(ALLOCATOR_VARIABLE).is_none() {
+            command.env(ALLOCATOR_VARIABLE, ALLOCATOR_SETTINGS);
+        }
+        let spawned = command.arg("-in").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
         let mut child = spawned.map_err(|error| cannot_run(program, &error.to_string()))?;
         let (input, output) = child.stdin.take().zip(child.stdout.take()).expect("both are pipes");
         let (sender, lines) = channel();

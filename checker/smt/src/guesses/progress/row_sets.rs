@@ -7,8 +7,10 @@
 use crate::guesses::flow::ValueFlow;
 use crate::guesses::templates::Vocabulary;
 use crate::guesses::terms::{INNER_ROW, ROW, add_new, column, compare, conjunction, fields_of, not};
+use selvedge_spec::ir::build::is_pending;
 use selvedge_spec::ir::{
-    Aggregate, Comparison, EntityId, Expr, Fairness, Path, Root, Rows, Slot, StateId, Step, System, Type,
+    Aggregate, Comparison, EntityId, Expr, Fairness, FieldId, Lookup, Path, Root, Rows, Slot, StateId, Step, System,
+    Type,
 };
 use std::collections::BTreeSet;
 
@@ -20,25 +22,34 @@ const MAX_SETS: usize = 20;
 pub struct RowSet {
     pub entity: EntityId,
     pub condition: Expr,
+    /// The condition on the waiting row that the set has a member.
+    pub has_member: Expr,
     /// The name of its size in reports and in the proof file.
     pub text: String,
 }
 
 impl RowSet {
     fn new(system: &System, entity: EntityId, condition: Expr) -> Self {
-        Self { entity, condition, text: format!("count({})", system.entity(entity).name) }
+        let has_member = Expr::Quantified { all: false, entity, body: condition.clone().into() };
+        Self { entity, condition, has_member, text: format!("count({})", system.entity(entity).name) }
+    }
+
+    /// Returns the set whose only member is the flag of a message, as long as that is pending.
+    fn of_pending_message(system: &System, flag: &Lookup) -> Self {
+        let is_flag = equal(&column(INNER_ROW, Slot::Key), &flag.key);
+        let set = Self::new(system, flag.entity, conjunction(vec![is_flag, is_pending(INNER_ROW)]));
+        // Without a quantifier, the claim that a waiting row has such a message is far easier to prove.
+        Self { has_member: is_pending(Root::Other(flag.clone().into())), ..set }
     }
 
     fn in_states(system: &System, entity: EntityId, link: &Expr, states: &BTreeSet<StateId>) -> Self {
         let declared = system.entity(entity);
         let names: Vec<_> = states.iter().map(|state| declared.state(*state).name.as_str()).collect();
         let condition = conjunction(vec![Expr::In(INNER_ROW, states.clone()), link.clone()]);
-        Self { entity, condition, text: format!("count({} in {})", declared.name, names.join(" | ")) }
-    }
-
-    /// Returns the condition on the waiting row that the set has a member.
-    pub fn has_member(&self) -> Expr {
-        Expr::Quantified { all: false, entity: self.entity, body: self.condition.clone().into() }
+        Self {
+            text: format!("count({} in {})", declared.name, names.join(" | ")),
+            ..Self::new(system, entity, condition)
+        }
     }
 }
 
@@ -51,8 +62,14 @@ pub fn row_sets(flow: &ValueFlow<'_>, entity: EntityId, fair: &[Fairness], await
         add_read_rows(system, condition, &mut sets);
     }
 
+    let vocabularies = Vocabulary::all(flow);
+    let flags = vocabularies[entity.0].links.iter().filter(|link| {
+        system.entity(link.entity).pending_for.is_some() && is_always_present(system, entity, &link.key)
+    });
+    sets.extend(flags.map(|flag| RowSet::of_pending_message(system, flag)));
+
     let mut without_link = Vec::new();
-    for member in Vocabulary::all(flow).iter().filter(|it| !it.is_log()) {
+    for member in vocabularies.iter().filter(|it| !it.is_log()) {
         let of_member = member.row.entity;
         let state_sets = active_state_sets(member, fair);
         let links = links(system, entity, of_member);
@@ -114,6 +131,13 @@ fn references(system: &System, entity: EntityId, row: &Root) -> Vec<(Path, Entit
         }
     }
     references
+}
+
+/// Returns true for the key of a row, and for a field of it that is not optional.
+fn is_always_present(system: &System, entity: EntityId, path: &Path) -> bool {
+    let is_required = |field: FieldId| !system.entity(entity).field(field).optional;
+    path.root == ROW
+        && (is_key(path) || matches!(path.steps[..], [Step::Slot(Slot::Field(field))] if is_required(field)))
 }
 
 fn is_key(path: &Path) -> bool {

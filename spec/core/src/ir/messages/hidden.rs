@@ -125,6 +125,7 @@ fn entity(name: Name, key: Type, fields: Vec<Field>, states: &[&str], moves: &[(
         facts: vec![Some(unknown); states.len()],
         table: None,
         is_hidden: true,
+        pending_for: None,
     }
 }
 
