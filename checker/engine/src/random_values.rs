@@ -1,9 +1,9 @@
-//! Random values of any type, for the runs of a check without a bound and for the walks of `selvedge diff`.
+//! Random values of any type, for the runs of a check, the random tests of generated code, and the walks of `selvedge diff`.
 
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
 
-/// A source of random values. Each tool has its own odds for the parts, because its printed paths depend on them.
+/// A source of random values. Each tool has its own odds for the parts, because each seeks other faults.
 pub trait DrawValues<'a> {
     /// Draws the key of a row, which need not exist.
     fn key(&mut self, system: &'a System, entity: EntityId, world: &World) -> Value;

@@ -57,6 +57,26 @@ fn each_condition_of_a_proof_with_messages_decides_a_pair() {
 }
 
 #[test]
+fn an_open_rule_names_the_state_in_which_no_step_is_sure() {
+    need!(Z3);
+    let text = with_orders(
+        "error Busy {}
+        command Ask(id: Id) on Order[id] { ok when in Idle => move ask, emit Asked; no otherwise => keep; }
+        command Serve(id: Id) on Order[id] from Asked { ok when in Asking => move end; busy otherwise => reject Busy; }
+        command Drop(id: Id) on Order[id] due self.until when in Idle { ok otherwise => delete; }",
+    );
+    let text = text
+        .replace("left: Small;", "left: Small; until: Timestamp;")
+        .replace("left = 1", "left = 1, until = now + 1h");
+    let plan = ranks_and_hangs(CheckPlan::new());
+    let shown = shown(&plan.check_interpreted(&declared(&text), &options()).expect("it can be checked"));
+    assert!(
+        shown.split_whitespace().collect::<Vec<_>>().join(" ").contains("sure to end a wait in `Asking`"),
+        "{shown}"
+    );
+}
+
+#[test]
 fn a_proof_names_its_messages_and_is_confirmed_and_kept() {
     need!(Z3);
     let (_, [right, _]) = pairs(PAIRS).find(|(title, _)| title.starts_with("a request")).expect("the pair exists");

@@ -84,7 +84,9 @@ pub(crate) enum InductionFailure {
 /// The reason why a liveness rule has no rank.
 #[cfg_attr(not(feature = "solver"), expect(dead_code, reason = "only the solver seeks ranks"))]
 pub(crate) enum MissingRank {
-    NotFound,
+    /// The proof could not exclude that a row waits for ever in the states with these names. There are none if the solver
+    /// gave up.
+    NotFound(Vec<String>),
     /// A deadline of the timer with this name may lie beyond the end of the clock.
     DeadlineTooLate(String),
 }

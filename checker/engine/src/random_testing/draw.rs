@@ -1,8 +1,9 @@
 //! Random commands. Most are taken from the bound, because they lead far into a lifecycle. The others use two
 //! identities, so that they address the same rows, and values outside every bound.
 
+use crate::random_values::DrawValues;
 use selvedge_spec::interpret::{Input, Value, World};
-use selvedge_spec::ir::{CommandId, Field, Limit, System, Type, TypeKind};
+use selvedge_spec::ir::{CommandId, EntityId, Field, IntRange, System, Type, TypeKind};
 use selvedge_spec::values;
 use serde_json::json;
 
@@ -28,20 +29,15 @@ const LONGEST_PAUSE: i64 = 100 * 365 * 86_400_000;
 /// The index of the first value that few bounds have as a key.
 const FIRST_SPARE_KEY: usize = 4;
 
-/// The greatest number of nested lists and sets that have elements. A record can contain itself through a list, so its
-/// values would not end otherwise.
-const MAX_NESTING: usize = 4;
-
 /// A seeded random generator: the same seed gives the same commands.
-pub(super) struct Draw {
+pub(super) struct Draw<'a> {
     random: fastrand::Rng,
-    /// The number of lists and sets around the value that is being drawn.
-    nesting: usize,
+    open_lists: Vec<&'a Type>,
 }
 
-impl Draw {
+impl<'a> Draw<'a> {
     pub(super) fn new(seed: u64) -> Self {
-        Self { random: fastrand::Rng::with_seed(seed), nesting: 0 }
+        Self { random: fastrand::Rng::with_seed(seed), open_lists: Vec::new() }
     }
 
     fn below(&mut self, limit: usize) -> usize {
@@ -67,7 +63,7 @@ impl Draw {
     }
 
     /// One of the given commands, or any command of the system.
-    pub(super) fn command(&mut self, system: &System, known: &[(CommandId, Input)]) -> (CommandId, Input) {
+    pub(super) fn command(&mut self, system: &'a System, known: &[(CommandId, Input)]) -> (CommandId, Input) {
         if known.is_empty() || self.below(8) == 0 {
             return self.any_command(system);
         }
@@ -83,77 +79,66 @@ impl Draw {
         drawn
     }
 
-    fn any_command(&mut self, system: &System) -> (CommandId, Input) {
+    fn any_command(&mut self, system: &'a System) -> (CommandId, Input) {
         let id = self.below(system.commands.len());
         let command = &system.commands[id];
+        // No value depends on the rows.
+        let world = &World::empty(system);
         let inputs = command.inputs.iter().enumerate().map(|(index, input)| {
-            if index == command.key_input { Some(self.identity(system, &input.ty)) } else { self.field(system, input) }
+            let is_key = index == command.key_input;
+            if is_key { Some(self.key(system, command.entity, world)) } else { self.field(system, input, world) }
         });
         (CommandId(id), Input(inputs.collect()))
     }
+}
 
-    fn field(&mut self, system: &System, field: &Field) -> Option<Value> {
-        let is_absent = field.optional && self.below(3) == 0;
-        if is_absent { None } else { Some(self.value(system, &field.ty)) }
-    }
-
-    /// One of two identities.
-    fn identity(&mut self, system: &System, ty: &Type) -> Value {
-        match ty {
-            Type::String => Value::text(self.pick(&["a", "b"])),
-            Type::Int => Value::Int(self.pick(&[1, 2])),
-            Type::Ref(entity) => self.identity(system, system.identity(*entity)),
-            Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => {
-                    fitted(system, ty, self.identity(system, base))
-                }
-                _ => self.value(system, ty),
-            },
-            _ => self.value(system, ty),
+impl<'a> DrawValues<'a> for Draw<'a> {
+    /// Draws one of two identities, if the type has no limit or parts.
+    fn key(&mut self, system: &'a System, entity: EntityId, world: &World) -> Value {
+        let ty = system.identity(entity);
+        match system.underlying_type(ty) {
+            Type::String => values::text(system, ty, self.pick(&["a", "b"])),
+            Type::Int if limited_range(system, ty).is_none() => Value::Int(self.pick(&[1, 2])),
+            _ => self.value(system, ty, world),
         }
     }
 
-    fn elements(&mut self, system: &System, item: &Type) -> Vec<Value> {
-        let length = if self.nesting < MAX_NESTING { self.below(3) } else { 0 };
-        self.nesting += 1;
-        let elements = (0..length).map(|_| self.value(system, item)).collect();
-        self.nesting -= 1;
-        elements
+    fn field(&mut self, system: &'a System, field: &'a Field, world: &World) -> Option<Value> {
+        let is_absent = field.optional && self.below(3) == 0;
+        if is_absent { None } else { Some(self.value(system, &field.ty, world)) }
     }
 
-    fn value(&mut self, system: &System, ty: &Type) -> Value {
-        match ty {
-            Type::Bool => Value::Bool(self.below(2) > 0),
-            // Small values are often equal, so that comparisons have both results.
-            Type::Int if self.below(4) > 0 => Value::Int(self.pick(&[0, 1, 2, 3])),
-            Type::Int => Value::Int(self.pick(&INTEGERS)),
-            Type::String => Value::text(self.pick(&TEXTS)),
-            Type::Timestamp => Value::Timestamp(self.pick(&TIMES).parse().expect("an instant")),
-            Type::Json => Value::json(&[json!(null), json!({"b": 1, "a": []}), json!(-0.5)][self.below(3)]),
-            Type::Set(item) => {
-                let items = std::collections::BTreeSet::from_iter(self.elements(system, item));
-                Value::List(items.into_iter().collect())
+    fn length(&mut self) -> usize {
+        self.below(3)
+    }
+
+    fn open_lists(&mut self) -> &mut Vec<&'a Type> {
+        &mut self.open_lists
+    }
+
+    fn scalar(&mut self, system: &System, ty: &Type, _: &World) -> Value {
+        match (system.underlying_type(ty), system.underlying_kind(ty)) {
+            _ if let Some(IntRange { low, high }) = limited_range(system, ty) => {
+                Value::Int(self.pick(&[low, high, low.midpoint(high)]))
             }
-            Type::List(item) => Value::List(self.elements(system, item).into()),
-            Type::Ref(entity) => self.identity(system, system.identity(*entity)),
-            Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => fitted(system, ty, self.value(system, base)),
-                TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => {
-                    Value::Int(self.pick(&[range.low, range.high, range.low.midpoint(range.high)]))
-                }
-                TypeKind::Enum(variants) => Value::Variant(self.below(variants.len())),
-                TypeKind::Record(fields) => {
-                    Value::Record(fields.iter().map(|field| self.field(system, field)).collect())
-                }
-                TypeKind::External(_) => values::sample(system, ty, 1),
-            },
+            (Type::Bool, _) => Value::Bool(self.below(2) > 0),
+            // Small values are often equal, so that comparisons have both results.
+            (Type::Int, _) if self.below(4) > 0 => Value::Int(self.pick(&[0, 1, 2, 3])),
+            (Type::Int, _) => Value::Int(self.pick(&INTEGERS)),
+            (Type::String, _) => values::text(system, ty, self.pick(&TEXTS)),
+            (Type::Timestamp, _) => Value::Timestamp(self.pick(&TIMES).parse().expect("an instant")),
+            (Type::Json, _) => Value::json(&[json!(null), json!({"b": 1, "a": []}), json!(-0.5)][self.below(3)]),
+            (_, Some(TypeKind::Enum(variants))) => Value::Variant(self.below(variants.len())),
+            _ => values::sample(system, ty, 1),
         }
     }
 }
 
-/// Turns a value of the base of a newtype into one of the newtype.
-fn fitted(system: &System, ty: &Type, base: Value) -> Value {
-    if let Value::Text(text) = &base { values::text(system, ty, text) } else { base }
+/// Returns the range that a newtype, or one that it wraps, has declared.
+fn limited_range(system: &System, ty: &Type) -> Option<IntRange> {
+    let Type::Named(id) = ty else { return None };
+    let TypeKind::Newtype(base, limit) = &system.type_def(*id).kind else { return None };
+    limit.range().or_else(|| limited_range(system, base))
 }
 
 #[cfg(test)]

@@ -88,7 +88,11 @@ pub(super) fn gaps_text(entry: &Entry, attempt: &Attempt, gaps: &Gaps) -> String
 fn missing_rank_text(missing: Option<&MissingRank>) -> String {
     match missing {
         None => "a rank needs Z3, and `P leads to Q` about each row with a fair command, a timer, or a message that is never rejected".to_owned(),
-        Some(MissingRank::NotFound) => "Z3 found no rank that shows progress for every value".to_owned(),
+        Some(MissingRank::NotFound(states)) if !states.is_empty() => format!(
+            "Z3 found no rank that shows progress for every value: no step is sure to end a wait in `{}`",
+            states.join("` or `")
+        ),
+        Some(MissingRank::NotFound(_)) => "Z3 found no rank that shows progress for every value".to_owned(),
         Some(MissingRank::DeadlineTooLate(timer)) => format!(
             "a deadline of `{timer}` may lie after the year 4000, and so never pass: limit it by a guard or a type"
         ),

@@ -16,7 +16,7 @@ use crate::ledger::Rank;
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::guesses::progress::{Measure, RowSet};
 use selvedge_spec::ir::build::{all, not};
-use selvedge_spec::ir::{Expr, System};
+use selvedge_spec::ir::{Expr, StateId, System};
 use std::collections::BTreeMap;
 
 /// The maximum number of stuck components that are reported.
@@ -33,6 +33,7 @@ pub(super) struct RowArguments {
 
 /// A component to which no argument applies.
 pub(super) struct StuckComponent {
+    pub(super) states: Vec<StateId>,
     /// The condition that a waiting row is in it.
     pub(super) rows: Expr,
     /// A condition that this row satisfies in each world of the remainder.
@@ -100,6 +101,7 @@ impl<'p> Elimination<'p, '_> {
                 Move::Add(fact) => self.eliminate(regions, &component, &suffix.with(fact), findings)?,
                 Move::Exclude => {}
                 Move::GiveUp => findings.stuck.push(StuckComponent {
+                    states: component.iter().filter_map(Node::state).collect(),
                     rows: all([regions.condition_of(&component), not(self.rule.goal.clone())]),
                     dead_end: dead_end(regions, &component, &suffix),
                 }),

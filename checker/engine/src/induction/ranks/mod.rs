@@ -288,7 +288,7 @@ impl<'e, 'a> Ranks<'e, 'a> {
                     evidence.ledger.certificate += &certificate;
                 }
             }
-            RankSearch::Failed(failure) => evidence.ledger[id].gaps_mut().rank = Some(failure.gap(rule.system)),
+            RankSearch::Failed(failure) => evidence.ledger[id].gaps_mut().rank = Some(failure.gap(rule)),
             RankSearch::Refuted | RankSearch::Declined => {}
         }
     }

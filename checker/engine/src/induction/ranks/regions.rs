@@ -32,7 +32,7 @@ impl Node {
         Self { state: values[0], flags: values[1..].to_vec() }
     }
 
-    fn state(&self) -> Option<StateId> {
+    pub(super) fn state(&self) -> Option<StateId> {
         self.state.try_into().ok().map(StateId)
     }
 

@@ -6,7 +6,7 @@ use super::questions::RowQuestions;
 use crate::ledger::{MissingRank, Rank};
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_spec::ir::build::{any, not};
-use selvedge_spec::ir::{CommandId, Expr, System};
+use selvedge_spec::ir::{CommandId, Expr, StateId};
 
 /// The result of the search for a rank.
 pub(super) enum RankSearch {
@@ -54,8 +54,14 @@ pub(super) fn lemma_for(rule: RowLiveness<'_>, search: &RankSearch) -> Option<Ex
 }
 
 impl RankFailure {
-    pub(super) fn gap(&self, system: &System) -> MissingRank {
-        let too_late = self.too_late.map(|timer| system.command(timer).name.text.clone());
-        too_late.map_or(MissingRank::NotFound, MissingRank::DeadlineTooLate)
+    pub(super) fn gap(&self, rule: RowLiveness<'_>) -> MissingRank {
+        if let Some(timer) = self.too_late {
+            return MissingRank::DeadlineTooLate(rule.system.command(timer).name.text.clone());
+        }
+        let entity = rule.system.entity(rule.entity);
+        let is_stuck = |state: &StateId| self.stuck.iter().any(|component| component.states.contains(state));
+        MissingRank::NotFound(
+            entity.state_ids().filter(is_stuck).map(|id| entity.state(id).name.text.clone()).collect(),
+        )
     }
 }
