@@ -18,7 +18,7 @@ all_runs() {
     run zones 45 'zones, their reductions, and ticks of 1 ms' tests checker \
         time::random::zones_agree time::without_clocks::random time::symmetry::random time::in_flight::zones
     run proofs 30 'proofs, bounded searches, and ticks of 1 ms' tests checker unbounded::random:: time::random::induction
-    run progress 100 'ranks and hangs, and the complete search' tests checker progress::random progress::counters
+    run progress 100 'ranks and hangs, and the complete search' tests checker progress::random progress::counters progress::messages::no_proof
     run laws 8 'a bound, its order, a proof file or `--unbounded` loses no result of a random declaration' tests checker plan::laws
     run corpus 1 'the same, and a wider integer, for each decided design of the corpus' corpus
     run designs 4 'all fixed designs are proved, and their faulty twins refuted' tests checker \

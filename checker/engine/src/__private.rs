@@ -72,10 +72,10 @@ pub mod unbounded {
     #[cfg(feature = "solver")]
     pub use crate::induction::{ConditionSolver, Satisfiability};
     pub use crate::options::UnboundedOptions;
+    pub use crate::plan::exchange::{TimedCommand, TimedRun, runs_to_outcomes, seek_violation_from};
     #[cfg(feature = "solver")]
     pub use crate::plan::proofs::{
         Induction, Inference, ProofTask, Proofs, all_invariants, prove_by_induction, prove_with_invariants,
     };
     pub use crate::runs::alone::{ChangedCommands, RunEffort, example_steps, seek_violation, seek_violations_together};
-    pub use crate::runs::exchange::{TimedCommand, TimedRun, runs_to_outcomes, seek_violation_from};
 }

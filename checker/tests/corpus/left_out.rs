@@ -4,8 +4,6 @@
 pub(super) const UNDECIDED_RIGHT: &[&str] = &[
     "boot_image_loader",
     "bresenham_plotter",
-    "capture",
-    "filter",
     "gif_lzw_codes",
     "hls_playlist",
     "instalment_loan",
@@ -37,6 +35,7 @@ pub(super) const SLOW_RIGHT: &[&str] = &[
     "btree_slotted_page",
     "bump_arena",
     "calf_feeder",
+    "capture",
     "certificate_authority",
     "chiller_compressor",
     "ci_runners",

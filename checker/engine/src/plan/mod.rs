@@ -10,12 +10,14 @@
 //! | `derived`, `liveness` | search bounds that the user has not declared |
 //! | `advice` | says what to do about a check that is incomplete or vacuous |
 //! | `proofs` | applies only the methods that lead to a proof by induction, for migrations |
+//! | `exchange` | applies only the runs, which `diff` and `migrate` take from one version to another |
 //! | `refutation` | applies only the cheapest searches, to many variants of a declaration |
 
 mod advice;
 mod budget;
 mod declared_bounds;
 mod derived;
+pub(crate) mod exchange;
 mod filter;
 mod liveness;
 mod methods;

@@ -7,11 +7,11 @@
 //! | [`all_invariants`] | are followed | all invariants that it can prove | an error |
 
 use super::filter::MethodFilter;
-use super::rounds::{Round, Workspace};
+use super::rounds::{Round, Workspace, with_workspace};
 use super::solver_methods::infer;
 use crate::declaration::{CommandError, Declaration};
 use crate::entity_reads::EntityReads;
-use crate::evidence::{Evidence, Purpose, interpreter, with_evidence};
+use crate::evidence::{Evidence, Purpose};
 use crate::induction::{Guesses, needed_invariants, prove_guesses};
 use crate::ledger::InductionFailure;
 use crate::options::Options;
@@ -136,7 +136,7 @@ pub fn prove_with_invariants(
     options: &Options,
     task: ProofTask<'_>,
 ) -> Result<Proofs, String> {
-    with_workspace(declaration, options, task, |attempt| proofs(attempt, task))
+    with_task(declaration, options, task, |attempt| proofs(attempt, task))
         .unwrap_or_else(|refusal| Ok(Proofs::none(declaration.lowered.rules.len(), refusal.message)))
 }
 
@@ -154,7 +154,7 @@ pub fn all_invariants(
     system.rules.retain(|rule| matches!(rule.body, RuleBody::World(_)));
     let own = with_system(declaration, system);
 
-    let proved = with_workspace(&own, options, ProofTask::new(Inference::None), |attempt| {
+    let proved = with_task(&own, options, ProofTask::new(Inference::None), |attempt| {
         // The rows of the runs refute most guesses cheaply.
         attempt.runs().explore();
         attempt.runs().run_at_least_once();
@@ -163,8 +163,8 @@ pub fn all_invariants(
     proved.map_err(|refusal| refusal.message)?
 }
 
-/// Begins an attempt for a task. An error means that the declaration or the options are refused before the work begins.
-fn with_workspace<T>(
+/// Begins an attempt for a task.
+fn with_task<T>(
     declaration: &Declaration,
     options: &Options,
     task: ProofTask<'_>,
@@ -178,7 +178,7 @@ fn with_workspace<T>(
     };
     let omitted = &NEEDLESS_METHODS.map(str::to_owned);
     let filter = MethodFilter { omits_derived_bounds: true, only_proves: false, omitted };
-    with_evidence(declaration, options, &interpreter, purpose, |evidence| work(&mut Workspace::new(evidence, filter)))
+    with_workspace(declaration, options, purpose, filter, work)
 }
 
 /// Carries out a task, and collects its results.

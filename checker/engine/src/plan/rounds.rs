@@ -18,7 +18,9 @@
 use super::filter::MethodFilter;
 use super::methods::METHODS;
 use crate::cutoff::Arrangements;
-use crate::evidence::Evidence;
+use crate::declaration::{CommandError, Declaration};
+use crate::evidence::{Evidence, Purpose, interpreter, with_evidence};
+use crate::options::Options;
 use crate::progress::Stage;
 use crate::runs::{RandomRuns, RunCorpus};
 
@@ -99,6 +101,15 @@ impl<'e, 'a> Workspace<'e, 'a> {
         }
     }
 
+    /// Applies one method alone, in the rounds up to `last`.
+    pub(super) fn apply(&mut self, method: &dyn CheckMethod, last: Round) {
+        for round in ROUNDS.into_iter().filter(|round| *round <= last) {
+            if let Some(work) = method.work(round, self) {
+                work(self);
+            }
+        }
+    }
+
     pub(super) fn runs(&mut self) -> RandomRuns<'_, 'a> {
         RandomRuns::new(self.evidence, &mut self.corpus)
     }
@@ -113,4 +124,16 @@ impl<'e, 'a> Workspace<'e, 'a> {
     pub(super) fn needs_one_row(&self) -> bool {
         self.evidence.setting.needs_one_row()
     }
+}
+
+/// Begins an attempt on the interpreter, for a command other than `check`. An error means that the declaration or the
+/// options are refused before the work begins.
+pub(super) fn with_workspace<T>(
+    declaration: &Declaration,
+    options: &Options,
+    purpose: Purpose<'_>,
+    filter: MethodFilter<'_>,
+    work: impl FnOnce(&mut Workspace<'_, '_>) -> T,
+) -> Result<T, CommandError> {
+    with_evidence(declaration, options, &interpreter, purpose, |evidence| work(&mut Workspace::new(evidence, filter)))
 }

@@ -27,14 +27,12 @@
 //! | `aimed` | runs towards the command that a mutant has changed |
 //! | `shrinking` | makes a long run shorter by other numbers |
 //! | `alone` | the runs without other methods, for `selvedge mutants` and the test vectors |
-//! | `exchange` | the runs that `selvedge diff` and `selvedge migrate` take from one version to another |
 //! | `probes` | single steps from made-up rows, as a test of generated code |
 
 mod acceleration;
 mod aimed;
 pub(crate) mod alone;
 mod boundaries;
-pub(crate) mod exchange;
 mod guided;
 mod hangs;
 mod inputs;
@@ -309,7 +307,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
     }
 
     /// Executes some runs, which random runs can then continue.
-    fn follow_all(&mut self, runs: Vec<Run>, origin: Origin) {
+    pub(crate) fn follow_all(&mut self, runs: Vec<Run>, origin: Origin) {
         for run in runs {
             if self.evidence.stop().is_some() {
                 return;

@@ -22,7 +22,7 @@ const MAX_STEPS: usize = 5_000;
 impl RandomRuns<'_, '_> {
     /// Returns a short run to each of the most recently reached cells. If a copy with small numbers reaches the same
     /// cell, it is listed before that run.
-    pub(super) fn short_runs(&self) -> Vec<Run> {
+    pub(crate) fn short_runs(&self) -> Vec<Run> {
         let mut short = Vec::new();
         let affordable = self.corpus.runs_to_new_cells.iter().rev().filter(|run| run.steps.len() <= MAX_STEPS);
         for run in affordable.take(MAX_CELLS).take_while(|_| self.evidence.stop().is_none()) {

@@ -1,9 +1,11 @@
 //! Runs that one system hands to another. `selvedge diff` replays them on a second version, and `selvedge migrate` puts
 //! its step into them.
 
-use super::with_runs;
+use super::filter::MethodFilter;
+use super::methods::RunMethod;
+use super::rounds::{Round, with_workspace};
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{Purpose, Setting, interpreter};
+use crate::evidence::{Purpose, Setting};
 use crate::ledger::Origin;
 use crate::options::Options;
 use crate::report::Report;
@@ -36,11 +38,9 @@ pub struct TimedCommand {
 /// are none if the declaration is too large.
 #[must_use]
 pub fn runs_to_outcomes(declaration: &Declaration, options: &Options) -> Vec<TimedRun> {
-    let found = with_runs(declaration, options, &interpreter, Purpose::Coverage, |mut runs| {
-        runs.follow_kept_paths();
-        runs.run_randomly();
-        runs.search_guided();
-        runs.short_runs().iter().map(|run| timed(runs.setting, run)).collect()
+    let found = with_workspace(declaration, options, Purpose::Coverage, MethodFilter::default(), |attempt| {
+        attempt.apply(&RunMethod, Round::Guided);
+        attempt.runs().short_runs().iter().map(|run| timed(attempt.evidence.setting, run)).collect()
     });
     found.unwrap_or_default()
 }
@@ -58,13 +58,13 @@ pub fn seek_violation_from(
     effort: RunEffort,
 ) -> Result<Report, CommandError> {
     let is_declared = |name: &str| declaration.lowered.rules.iter().any(|rule| rule.name.text == name);
-    with_runs(declaration, options, &interpreter, Purpose::violation_of(&is_declared), |mut runs| {
-        runs.follow_all(seeds.iter().map(|seed| with_waits(runs.setting, seed)).collect(), Origin::Run);
+    with_workspace(declaration, options, Purpose::violation_of(&is_declared), MethodFilter::default(), |attempt| {
+        let seeds = seeds.iter().map(|seed| with_waits(attempt.evidence.setting, seed)).collect();
+        attempt.runs().follow_all(seeds, Origin::Run);
         if effort == RunEffort::Longest {
-            runs.run_randomly();
-            runs.search_guided();
+            attempt.apply(&RunMethod, Round::Guided);
         }
-        runs.evidence.report()
+        attempt.evidence.report()
     })
 }
 
