@@ -23,11 +23,22 @@ pub struct ValueFlow<'a> {
     pub(super) pinned: BTreeSet<Class>,
     /// The limits of numbers, each with the type of its number: `self.tries < 3` gives the type of `tries`, and 3.
     pub(crate) limits: Vec<(Type, i64)>,
+    /// True if guesses may read the flags of pending messages. Only the proofs of liveness have a use for them.
+    pub(super) has_pending_messages: bool,
 }
 
 impl<'a> ValueFlow<'a> {
     pub fn new(places: &'a ValuePlaces<'a>) -> Self {
         FlowAnalysis::run(places)
+    }
+
+    pub fn with_pending_messages(places: &'a ValuePlaces<'a>) -> Self {
+        Self { has_pending_messages: true, ..Self::new(places) }
+    }
+
+    /// Returns true if guesses may read the rows of an entity.
+    pub(super) fn covers(&self, entity: EntityId) -> bool {
+        self.has_pending_messages || self.places.system.entity(entity).pending_for.is_none()
     }
 
     /// Returns true if the declaration only copies the values of a place, and tests whether two are equal.

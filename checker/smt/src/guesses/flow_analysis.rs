@@ -49,6 +49,7 @@ impl<'a> FlowAnalysis<'a> {
         system.rules.iter().filter(|rule| searched_condition(rule).is_some()).for_each(|rule| walk.rule(rule));
 
         ValueFlow {
+            has_pending_messages: false,
             places,
             classes: places.all.with_each(|place| analysis.class(place)),
             ordered: analysis.ordered.iter().map(|place| analysis.class(*place)).collect(),

@@ -33,6 +33,7 @@ pub(super) fn links_of(flow: &ValueFlow<'_>, entity: EntityId, restated: &Restat
         }
     }
     links.extend(links_to_flags(flow.places.system, entity, &links));
+    links.retain(|link| flow.covers(link.entity));
     links
 }
 

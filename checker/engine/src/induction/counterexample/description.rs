@@ -115,8 +115,8 @@ fn interpreter_confirms(setting: &Setting<'_>, example: &ExampleStep, claim: &In
 
 fn describe_step(setting: &Setting<'_>, example: ExampleStep) -> String {
     let ExampleStep { world, step: (command, _), input, clocks } = example;
-    let rows: String =
-        world.all_rows().map(|(entity, row)| format!("\n  {}", describe_row(setting, entity, row))).collect();
+    let shown = world.all_rows().filter(|(entity, _)| setting.system_with_logs.entity(*entity).pending_for.is_none());
+    let rows: String = shown.map(|(entity, row)| format!("\n  {}", describe_row(setting, entity, row))).collect();
     let rows = if rows.is_empty() { " no rows.".to_owned() } else { rows };
     let at = clocks.map_or_else(String::new, |clocks| format!(" at {}", instant_text(clocks.now)));
 

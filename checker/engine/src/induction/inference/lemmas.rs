@@ -37,7 +37,7 @@ pub(in crate::induction) fn prove_lemma(
 }
 
 fn infer_for_lemma<'a>(inference: &mut InvariantSearch<'_, 'a>, lemma: &InductiveClaim<'a>) -> Result<(), SolverError> {
-    let flow = ValueFlow::new(inference.setting.places);
+    let flow = ValueFlow::with_pending_messages(inference.setting.places);
     for breadth in [Breadth::Plain, Breadth::Pairs] {
         inference.infer_for(std::slice::from_ref(lemma), breadth, &flow)?;
         if inference.state.proved.iter().any(|claim| claim.is_same(lemma)) {

@@ -234,7 +234,7 @@ impl<'e, 'a> Ranks<'e, 'a> {
         let mut questions = RowQuestions::new(self.setting, formulas)?;
         let mut dead_ends = DeadEnds::new(self.setting, self.proved.to_vec())?;
         let attempts = Attempts { dead_ends: Some(&mut dead_ends), ..self.attempts(rule, &mut questions) };
-        let attempt = attempts.with_other_rows(&ValueFlow::new(self.setting.places), usable_rules)?;
+        let attempt = attempts.with_other_rows(&ValueFlow::with_pending_messages(self.setting.places), usable_rules)?;
         questions.check()?;
 
         let mut search = RankSearch::after(attempt, rule, &questions);

@@ -90,6 +90,8 @@ pub(super) struct SmtSolver<'a> {
     options: &'a Options,
     started: Instant,
     setup: Setup,
+    /// Commands without an answer, which wait for the next request. Each exchange with Z3 costs two changes of thread.
+    unsent: String,
     /// The first error, which is the result of every later call.
     failure: Option<SolverError>,
     /// True if a question about a whole script has reached the time limit. A faster machine might have got an answer.
@@ -108,6 +110,7 @@ impl<'a> SmtSolver<'a> {
             options,
             started,
             setup: Setup::Unknown,
+            unsent: String::new(),
             failure: None,
             has_timed_out: false,
             refuted: RefutedScripts::default(),
@@ -226,16 +229,18 @@ impl<'a> SmtSolver<'a> {
         values.filter(|values| values.len() == terms.len())
     }
 
-    /// Sends commands that have no answer.
+    /// Queues commands that have no answer. If one is faulty, the next request fails.
     pub(super) fn execute(&mut self, commands: &str) -> Result<(), SolverError> {
-        self.query(commands, |answer| if answer.is_empty() { Some(()) } else { None })
+        self.unsent.extend([commands, "\n"]);
+        self.check()
     }
 
     /// Sends commands, and reads what the solver prints for them. It is a failure if that has an error, or `read`
     /// returns `None`. Every exchange with the solver goes through this method.
     pub(super) fn query<T>(&mut self, commands: &str, read: impl FnOnce(&str) -> Option<T>) -> Result<T, SolverError> {
         self.check()?;
-        let lines = self.connection.send(commands, &|| check_limits(self.options, self.started));
+        let commands = std::mem::take(&mut self.unsent) + commands;
+        let lines = self.connection.send(&commands, &|| check_limits(self.options, self.started));
         let result = lines.and_then(|lines| {
             let is_harmless = |line: &str| line.contains(NO_MODEL) || line == TACTIC_OUT_OF_WORK;
             let has_error = lines.iter().any(|line| line.starts_with("(error") && !is_harmless(line));

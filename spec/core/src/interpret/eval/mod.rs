@@ -147,6 +147,13 @@ impl<'a> Scope<'a> {
     /// Returns an error if the condition reads an absent value or is not Boolean.
     pub fn holds(&self, condition: &Expr) -> Result<bool, EvalError> {
         match condition {
+            Expr::Path(path) if let Some(Value::Bool(value)) = self.stored(path) => Ok(*value),
+            Expr::Compare(comparison, left, right)
+                if let Some(left) = self.plain_number(left)
+                    && let Some(right) = self.plain_number(right) =>
+            {
+                Ok(comparison.holds(left.cmp(&right)))
+            }
             Expr::Literal(_) | Expr::Path(_) | Expr::Elements(_) => match *self.operand(condition)? {
                 Value::Bool(value) => Ok(value),
                 _ => Err(EvalError::new("a condition is neither true nor false")),
@@ -191,11 +198,19 @@ impl<'a> Scope<'a> {
     /// Does the same as [`Scope::number`], also for `now` and a `Timestamp`.
     pub(super) fn millis(&self, operand: &Expr) -> Result<i64, EvalError> {
         match operand {
-            // Most operands are one of the first two, which need no temporary value.
-            Expr::Literal(literal) if let Literal::Int(number) = literal.base() => Ok(*number),
-            Expr::Path(path) if let Some(Value::Int(number)) = self.stored(path) => Ok(*number),
+            _ if let Some(number) = self.plain_number(operand) => Ok(number),
             Expr::Time(Time::Now) => self.now.ok_or_else(|| EvalError::new("`now` is read, and no instant is given")),
             _ => self.operand(operand)?.millis().ok_or_else(|| EvalError::new("a number is none")),
+        }
+    }
+
+    /// A shortcut for the usual operands, which need no temporary value: constant and stored integers.
+    #[inline]
+    fn plain_number(&self, operand: &Expr) -> Option<i64> {
+        match operand {
+            Expr::Literal(literal) if let Literal::Int(number) = literal.base() => Some(*number),
+            Expr::Path(path) if let Some(Value::Int(number)) = self.stored(path) => Some(*number),
+            _ => None,
         }
     }
 

@@ -15,7 +15,8 @@ impl<'a> Scope<'a> {
     }
 
     /// A shortcut for the usual paths: an input, or a field of a row in scope. After `None`, [`Self::find`] must decide.
-    #[inline]
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "a call costs more than its body")]
     pub(super) fn stored(&self, path: &Path) -> Option<&'a Value> {
         match (&path.root, &path.steps[..]) {
             (Root::Input, [Step::Input(index)]) => self.input?.1.0[*index].as_ref(),
