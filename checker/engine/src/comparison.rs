@@ -79,7 +79,7 @@ pub fn compare(
 /// Describes the difference with the shortest path. One difference often causes others, whose paths are longer.
 fn difference(report: &Report) -> Option<String> {
     let violated = report.rules.iter().filter(|rule| concerns_code(&rule.name) && rule.verdict == Verdict::Violated);
-    let first = violated.min_by_key(|rule| rule.path.as_ref().map_or(0, Vec::len))?;
+    let first = violated.min_by_key(|rule| rule.path.as_ref().map_or(0, |path| path.len()))?;
     Some(violation_text(report, first, Style { colour: false, width: 100, verbose: false }))
 }
 

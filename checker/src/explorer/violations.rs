@@ -28,7 +28,7 @@ impl WebSession {
             let command = u32::try_from(self.input.first.iter().position(is_start)?).ok()?;
             path.push(Action { command, way: Delivery::Start });
         }
-        for step in rule.path.as_ref()? {
+        for step in rule.path.as_deref()? {
             path.push(self.action(&path, step)?);
         }
         Some((rule, path))

@@ -215,7 +215,7 @@ fn violated_rules(report: &Report) -> impl Iterator<Item = &RuleReport> {
 }
 
 fn length_of_path(rule: &RuleReport) -> Option<usize> {
-    rule.path.as_ref().map(Vec::len)
+    rule.path.as_deref().map(<[_]>::len)
 }
 
 fn last_name(bounds: &[&SurveyBound]) -> String {

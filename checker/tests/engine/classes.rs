@@ -98,7 +98,7 @@ fn more_worlds_than_64_bits_can_count_get_a_verdict_and_a_path() {
     let report = interpreted(&declared(text), &reduced("all"));
     assert_eq!((report.verdict, report.orbits, report.has_saturated_counts()), (Verdict::Holds, Some(70), true));
     let nearly = rule(&report, "nearly");
-    assert_eq!((nearly.worlds_exercised, nearly.path.as_ref().map(Vec::len)), (70, Some(69)));
+    assert_eq!((nearly.worlds_exercised, nearly.path.as_deref().map(<[_]>::len)), (70, Some(69)));
     assert_eq!(replay_all(&report), 1);
 }
 

@@ -41,7 +41,7 @@ fn assert_same_answers([separate, together]: &[Report; 2], groups: usize) {
 
     for expected in &together.rules {
         let [found, wanted] = [rule(separate, &expected.name), expected].map(|rule| {
-            let commands: Vec<_> = rule.path.iter().flatten().map(|step| &step.command).collect();
+            let commands: Vec<_> = rule.path.as_deref().unwrap_or_default().iter().map(|step| &step.command).collect();
             (rule.verdict, commands)
         });
         assert_eq!(found, wanted, "{}", expected.name);

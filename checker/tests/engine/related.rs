@@ -57,7 +57,7 @@ fn worlds_of_any_width_are_counted() {
         let report = interpreted(&declared(&queue(tickets, 1, &rules)), &within("all", EngineChoice::Exact));
         assert_eq!((report.worlds, report.method.contains("reused")), (tickets + 1, true));
         for name in ["last", "some_missing"] {
-            assert_eq!(rule(&report, name).path.as_ref().map(Vec::len), Some(tickets), "{name}");
+            assert_eq!(rule(&report, name).path.as_deref().map(<[_]>::len), Some(tickets), "{name}");
         }
     }
 }

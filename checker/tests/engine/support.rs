@@ -112,7 +112,7 @@ pub(crate) fn assert_violated(report: &Report, name: &str, steps: usize, what: &
     let violated = ended(report, Verdict::Violated);
     assert!(violated.contains(&name), "{what}: `{name}` is to be violated, not {violated:?}");
     let rule = rule(report, name);
-    let path = rule.path.as_ref().map(Vec::len);
+    let path = rule.path.as_deref().map(<[_]>::len);
     assert_eq!(path, Some(steps), "{what}: steps to `{name}`: {}\n{:#?}", rule.detail, rule.path);
 }
 

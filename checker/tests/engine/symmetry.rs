@@ -72,7 +72,7 @@ fn more_than_a_million_million_worlds_are_checked() {
     assert_eq!(report.worlds as u128, 9u128.pow(13), "2.5 million million");
     assert_eq!(report.steps, 9u128.pow(13) * report.commands as u128);
     assert_eq!(report.orbits.map(u128::from), Some(orbits(9, 13)));
-    assert_eq!(rule_of(&report, "all_bricked").path.as_ref().map(Vec::len), Some(13 * 2));
+    assert_eq!(rule_of(&report, "all_bricked").path.as_deref().map(<[_]>::len), Some(13 * 2));
     // Without symmetry reduction they do not fit into memory, so the check is incomplete.
     let full = interpreted(&declared(&text), &Options { no_symmetry: true, ..options });
     assert_eq!((full.verdict, full.orbits), (Verdict::Incomplete, None));

@@ -42,7 +42,7 @@ fn found(report: &Report) -> Vec<String> {
         report.commands, report.worlds, report.steps, report.depth, report.coverage, report.not_applicable
     );
     let rules = report.rules.iter().map(|rule| {
-        let steps = rule.path.as_ref().map(Vec::len);
+        let steps = rule.path.as_deref().map(<[_]>::len);
         format!("{} {:?} {} {steps:?}", rule.name, rule.verdict, rule.worlds_exercised)
     });
     let findings = report.findings.iter().map(|finding| format!("{} {}", finding.name, finding.path.len()));
@@ -279,7 +279,7 @@ fn engines_agree_on_several_entities() {
         assert_eq!(sizes, (8, 225, 1_800, 8), "{}", report.engine);
         assert_eq!(found(report), found(&reports[0]), "{}", report.engine);
         assert_eq!(ended(report, Verdict::Vacuous), ["three"], "no number is above 2");
-        let steps = |name| rule(report, name).path.as_ref().map(Vec::len);
+        let steps = |name| rule(report, name).path.as_deref().map(<[_]>::len);
         assert_eq!((steps("bright"), steps("all_open")), (Some(4), Some(4)));
     }
 }

@@ -215,7 +215,7 @@ fn a_rule_that_reads_an_absent_value_is_violated() {
                     "{}",
                     rule.detail
                 );
-                assert_eq!(rule.path.as_ref().map(Vec::len), Some(steps), "{rules}, {}", report.engine);
+                assert_eq!(rule.path.as_deref().map(<[_]>::len), Some(steps), "{rules}, {}", report.engine);
                 assert!(report.findings.is_empty());
             }
         }

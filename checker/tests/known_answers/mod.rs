@@ -67,7 +67,7 @@ fn check(file: &str, engine: EngineChoice) -> Report {
 fn assert_known(report: &Report, origin: &str, worlds: usize, violated: Option<(&str, usize)>) {
     assert_eq!(report.worlds, worlds, "{origin}");
     let broken = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
-    let broken: Vec<_> = broken.map(|rule| (rule.name.as_str(), rule.path.as_ref().map_or(0, Vec::len))).collect();
+    let broken: Vec<_> = broken.map(|rule| (rule.name.as_str(), rule.path.as_deref().map_or(0, <[_]>::len))).collect();
     assert_eq!(broken, Vec::from_iter(violated), "{origin}: {:#?}", report.coverage);
     let expected = if violated.is_some() { Verdict::Violated } else { Verdict::Holds };
     assert_eq!(report.verdict, expected, "{origin}: {:#?}", report.coverage);
@@ -97,7 +97,7 @@ fn systems_that_create_their_rows_have_more_worlds() {
     for Known { file, origin, worlds, extra, violated } in &KNOWN {
         let report = check(&format!("created/{file}.life"), EngineChoice::Exact);
         assert_eq!(report.worlds, worlds + extra, "{origin}");
-        let length = |name: &str| report.rules.iter().find(|rule| rule.name == name)?.path.as_ref().map(Vec::len);
+        let length = |name: &str| report.rules.iter().find(|rule| rule.name == name)?.path.as_deref().map(<[_]>::len);
         assert_eq!(violated.and_then(|(name, _)| length(name)), violated.map(|(_, steps)| steps + extra), "{origin}");
     }
 }

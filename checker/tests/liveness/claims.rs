@@ -119,7 +119,7 @@ fn each_claim_ends_as_it_should_under_every_engine() {
                 let rule = rule(&report, "r");
                 let found = end(rule);
                 if found != *expected {
-                    let steps = rule.path.iter().flatten().map(|step| step.command.clone());
+                    let steps = rule.path.as_deref().unwrap_or_default().iter().map(|step| step.command.clone());
                     wrong.push(format!(
                         "{under}: {claim}; {bound}, {}: {found:?} {:?}",
                         engine.word(),

@@ -126,7 +126,7 @@ fn report<S: Store + 'static>(bound: &str, engine: EngineChoice) -> Report {
 /// The violated rules, each with the length of its path.
 fn violated(report: &Report) -> Vec<(&str, Option<usize>)> {
     let rules = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
-    rules.map(|rule| (rule.name.as_str(), rule.path.as_ref().map(Vec::len))).collect()
+    rules.map(|rule| (rule.name.as_str(), rule.path.as_deref().map(<[_]>::len))).collect()
 }
 
 #[test]

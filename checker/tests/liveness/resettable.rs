@@ -68,7 +68,7 @@ fn a_row_that_can_come_back_holds_and_one_that_cannot_is_found() {
                 let report = checked(&machine, &within(bound, engine));
                 let rule = rule(&report, "rows_come_back");
                 let verdict = if expected.is_some() { Verdict::Violated } else { Verdict::Holds };
-                let found = (rule.verdict, rule.path.as_ref().map(Vec::len));
+                let found = (rule.verdict, rule.path.as_deref().map(<[_]>::len));
                 assert_eq!(found, (verdict, expected), "{mended}, {thrown}, {bound}, {}", engine.word());
                 assert!(rule.worlds_exercised > 0);
                 assert_eq!(rule.detail.is_empty(), expected.is_none(), "{}", rule.detail);

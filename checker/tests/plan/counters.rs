@@ -67,7 +67,7 @@ fn a_counterexample_beyond_a_leap_is_executed_or_named() {
         write: Open => set { next = self.next + 1 };
         always r: !self.has_wrapped; }";
     let report = searched(&text.replace("LAST", "30_000"));
-    assert_eq!(rule(&report, "r").path.as_ref().map(Vec::len), Some(30_002), "{}", shown(&report));
+    assert_eq!(rule(&report, "r").path.as_deref().map(<[_]>::len), Some(30_002), "{}", shown(&report));
 
     let report = searched(&text.replace("LAST", "30_000_000"));
     assert_eq!(rule(&report, "r").verdict, Verdict::Incomplete);
@@ -116,7 +116,7 @@ fn a_path_stops_at_its_own_limits_and_at_those_of_other_commands() {
 #[test]
 fn a_long_counterexample_has_no_needless_timeout() {
     let report = searched(include_str!("../corpus/faulty/induction_hob.life"));
-    let steps = rule(&report, "fuse_holds").path.as_ref().map_or(0, Vec::len);
+    let steps = rule(&report, "fuse_holds").path.as_deref().map_or(0, <[_]>::len);
     assert!((600..1_200).contains(&steps), "{}", shown(&report));
 }
 

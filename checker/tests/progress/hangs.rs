@@ -84,7 +84,7 @@ fn a_hang_is_short_and_says_how_it_goes_on() {
     ] {
         let report = searched(&faulty(title), &without_solver());
         let result = rule(&report, "ends");
-        let shape = (result.path.as_ref().map(Vec::len), result.loop_from);
+        let shape = (result.path.as_deref().map(<[_]>::len), result.loop_from);
         assert!(shape == (Some(steps), cycle_start) && shown(&report).contains(words), "{}", shown(&report));
     }
 }
@@ -103,7 +103,7 @@ fn a_hang_keeps_to_the_limit_of_depth() {
 fn a_dead_end_behind_a_limit_of_eight_rows_is_found() {
     let text = include_str!("../corpus/faulty/slotends.life").replace("every_job_ends", "ends");
     let report = searched(&text, &without_solver());
-    assert_eq!(rule(&report, "ends").path.as_ref().map(Vec::len), Some(18), "{}", shown(&report));
+    assert_eq!(rule(&report, "ends").path.as_deref().map(<[_]>::len), Some(18), "{}", shown(&report));
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn a_cycle_that_needs_one_input_in_each_round_is_found() {
         eventually ends under fair arm, fair tick: self in Done;
     }";
     let report = searched(text, &without_solver());
-    assert_eq!(rule(&report, "ends").path.as_ref().map(Vec::len), Some(3), "{}", shown(&report));
+    assert_eq!(rule(&report, "ends").path.as_deref().map(<[_]>::len), Some(3), "{}", shown(&report));
 }
 
 #[test]

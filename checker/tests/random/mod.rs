@@ -51,7 +51,7 @@ pub(crate) fn found(report: &Report) -> Vec<String> {
         report.verdict, report.worlds, report.steps, report.depth, report.coverage, report.not_applicable
     );
     let rules = report.rules.iter().map(|rule| {
-        let steps = rule.path.as_ref().map(Vec::len);
+        let steps = rule.path.as_deref().map(<[_]>::len);
         format!("{} {:?} {} {steps:?}", rule.name, rule.verdict, rule.worlds_exercised)
     });
     let findings = report.findings.iter().map(|finding| format!("{} {}", finding.name, finding.path.len()));

@@ -147,7 +147,7 @@ fn every_path_is_a_sequence_diagram() {
         });
         let paths: Vec<_> = paths.collect();
         assert_eq!(pictures.len() + page.matches("The path is the same as for").count(), paths.len());
-        for step in paths.into_iter().flatten() {
+        for step in paths.iter().flat_map(|path| path.iter()) {
             let name = step.command.split('(').next().unwrap_or_default();
             let rows: BTreeSet<&str> = BTreeSet::from([name, &step.outcome, &step.to]);
             for part in rows.into_iter().chain(step.taken.as_deref()) {

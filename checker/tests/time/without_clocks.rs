@@ -62,7 +62,7 @@ fn a_large_system_needs_no_zones_for_proofs_and_paths() {
 
     let faulty = check(&edited(&edited(DESKS, ">= 4", ">= 5"), "{Paid, Lapsed}", "Paid"));
     assert!(has_no_zones(&faulty) && replay_all(&faulty) == 2, "{}", shown(&faulty));
-    assert_eq!(rule(&faulty, "overfull").path.as_ref().map(Vec::len), Some(10));
+    assert_eq!(rule(&faulty, "overfull").path.as_deref().map(<[_]>::len), Some(10));
 }
 
 #[test]

@@ -144,7 +144,7 @@ fn a_path_keeps_to_the_order_and_the_transactions_of_the_outbox() {
         assert_eq!(rule(&report, name).verdict, Verdict::Incomplete, "{}", shown(&report));
     }
 
-    let path = rule(&report, "taken").path.iter().flatten();
+    let path = rule(&report, "taken").path.as_deref().unwrap_or_default().iter();
     let commands: Vec<_> = path.map(|step| step.command.split('(').next().unwrap_or_default()).collect();
     assert_eq!(commands, ["Open", "Take", "Give"], "a path ends after its transaction");
 
@@ -167,7 +167,7 @@ const OFFERS: &str = "context shop.offers {
 #[test]
 fn a_path_waits_as_long_as_the_delays_allow() {
     let report = run(OFFERS);
-    let waits = rule(&report, "late").path.iter().flatten().filter_map(|step| step.passes_ms);
+    let waits = rule(&report, "late").path.as_deref().unwrap_or_default().iter().filter_map(|step| step.passes_ms);
     assert!(matches!(waits.collect::<Vec<_>>()[..], [wait] if wait > 95_000), "{}", shown(&report));
 
     let punctual = run(&with_rules(OFFERS, &["bound one { Offer: 1; Close.delay: 5s; }".to_owned()]));
@@ -182,7 +182,7 @@ fn the_solver_and_the_guided_search_each_find_an_instant_that_no_run_tries() {
     for (omitted, finder) in [(&others[..], "Z3 found"), (&[], "a random run found")] {
         let plan = without_methods(CheckPlan::new(), omitted).expect("there is such a method");
         let report = plan.check_interpreted(&declaration, &Options::default()).expect("it can be checked");
-        let steps = rule(&report, "late").path.as_ref().map_or(usize::MAX, Vec::len);
+        let steps = rule(&report, "late").path.as_deref().map_or(usize::MAX, <[_]>::len);
         assert!(steps <= 4 && shown(&report).contains(finder), "{}", shown(&report));
     }
 }

@@ -20,7 +20,7 @@ fn checked_by_solver(text: &str) -> Report {
 #[track_caller]
 fn assert_refuted(text: &str, steps: usize) {
     let report = checked_by_solver(text);
-    let length = rule(&report, "r").path.as_ref().map_or(0, Vec::len);
+    let length = rule(&report, "r").path.as_deref().map_or(0, <[_]>::len);
     assert!(length >= steps && shown(&report).contains("Z3 found the path"), "{}", shown(&report));
 }
 

@@ -130,7 +130,7 @@ fn a_liar_never_holds() {
             assert_eq!(report.verdict, Verdict::Violated, "{lie:?}, {}", engine.word());
             let found = report.rules.iter().find(|other| other.name == *rule);
             let found = found.unwrap_or_else(|| panic!("{lie:?}: `{rule}` was not exercised"));
-            let path = found.path.as_ref().map(Vec::len);
+            let path = found.path.as_deref().map(<[_]>::len);
             assert_eq!((found.verdict, path), (Verdict::Violated, Some(*steps)), "{lie:?}, {}", engine.word());
         }
     }

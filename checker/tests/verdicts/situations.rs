@@ -161,7 +161,8 @@ impl Of {
 fn comparable(report: &Report) -> Vec<String> {
     let sizes = format!("{:?} {} {} {}", report.verdict, report.worlds, report.steps, report.depth);
     let rules = report.rules.iter().map(|rule| {
-        let path: Vec<&str> = rule.path.iter().flatten().map(|step| step.command.as_str()).collect();
+        let path: Vec<&str> =
+            rule.path.as_deref().unwrap_or_default().iter().map(|step| step.command.as_str()).collect();
         format!("{} {:?} {} {:?} {path:?}", rule.name, rule.verdict, rule.worlds_exercised, rule.loop_from)
     });
     std::iter::once(sizes).chain(rules).collect()

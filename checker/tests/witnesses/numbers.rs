@@ -73,7 +73,7 @@ fn a_fault_of_each_kind_is_found() {
             let text = declaration(&value(formula)).replace("RULE", &rule(right));
             let report = checked(&declared(&text), "few");
             let found = report.rules.iter().find(|rule| rule.name == "computed").expect("the rule is declared");
-            found.path.as_ref().map(Vec::len)
+            found.path.as_deref().map(<[_]>::len)
         };
         // Both cells are made before one of them changes.
         assert_eq!((told(right), told(wrong)), (None, Some(3)), "{wrong} for {right}");

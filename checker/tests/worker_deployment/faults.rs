@@ -307,7 +307,7 @@ fn assert_found(Fault { changes, rule, steps }: &Fault) {
         .rules
         .iter()
         .filter(broken)
-        .map(|rule| (rule.name.as_str(), rule.path.as_ref().map_or(0, Vec::len)))
+        .map(|rule| (rule.name.as_str(), rule.path.as_deref().map_or(0, <[_]>::len)))
         .collect();
     assert!(broken.contains(&(*rule, *steps as usize)), "{changes:?}: {broken:?}");
 }

@@ -103,7 +103,7 @@ fn connectives_read_no_further_than_they_must() {
     for (condition, expected) in cases {
         assert_eq!(scope.holds(&condition).ok(), expected, "{condition:?}");
     }
-    assert_eq!(scope.holds(&absent()).expect_err("absent").words, "`self.note` is absent");
+    assert_eq!(scope.holds(&absent()).expect_err("absent").to_string(), "`self.note` is absent");
 }
 
 #[test]

@@ -46,7 +46,7 @@ pub(crate) struct FoundPath {
     /// True if it ends where the rule cannot be evaluated, as when a sum overflows.
     cannot_be_evaluated: bool,
     /// A path can have 150,000 steps, and a check reports after each method.
-    described: OnceCell<Vec<StepReport>>,
+    described: OnceCell<Arc<[StepReport]>>,
     explanation: OnceCell<Option<Explanation>>,
 }
 
@@ -109,7 +109,7 @@ impl FoundPath {
     }
 
     /// Returns the steps as a report has them.
-    pub(crate) fn described(&self) -> &[StepReport] {
-        self.described.get_or_init(|| describe_path(&self.declaration, &self.commands, &self.steps))
+    pub(crate) fn described(&self) -> &Arc<[StepReport]> {
+        self.described.get_or_init(|| describe_path(&self.declaration, &self.commands, &self.steps).into())
     }
 }

@@ -30,7 +30,7 @@ impl<'l> JudgedRule<'_, 'l> {
         };
         if let Ground::Path(path) = self.judgement.ground {
             let system = &path.declaration.lowered;
-            rule.path = Some(path.described().to_vec());
+            rule.path = Some(path.described().clone());
             rule.start = path.first_world().map_or_else(Vec::new, |world| FirstRowReport::all(system, world));
             rule.loop_from = path.cycle_start;
             rule.is_path_shortest = self.is_shortest(path);

@@ -55,6 +55,7 @@ use crate::stop::Stop;
 use crate::verdict::Verdict;
 use explanation::Explanation;
 use selvedge_spec::ir::Bound;
+use std::sync::Arc;
 
 /// The result of one check.
 #[derive(Clone, Debug)]
@@ -174,7 +175,7 @@ pub struct RuleReport {
     /// An explanation of the verdict; empty if there is none.
     pub detail: String,
     /// A counterexample, or a path to a hazard or to a world that a `reach` rule asks for.
-    pub path: Option<Vec<StepReport>>,
+    pub path: Option<Arc<[StepReport]>>,
     /// True if a search has excluded a shorter path: within its bound, or else for all values and rows.
     pub is_path_shortest: bool,
     /// The reason why that path breaks a declared rule.
@@ -214,7 +215,7 @@ pub struct FoundHazard {
     /// The hazard's documentation.
     pub says: String,
     /// A path to it.
-    pub path: Vec<StepReport>,
+    pub path: Arc<[StepReport]>,
     /// The rows of the world in which that path starts.
     pub start: Vec<FirstRowReport>,
 }

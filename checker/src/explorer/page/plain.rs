@@ -86,7 +86,7 @@ pub(in super::super) fn found(
 /// The page at the end of the path that the check has found for a rule or a hazard.
 pub(in super::super) fn reported(session: &WebSession, rule: &RuleReport, position: &PathPosition) -> Html {
     let mut notice = Html::default();
-    let steps = rule.path.as_ref().map_or(0, Vec::len);
+    let steps = rule.path.as_deref().map_or(0, <[_]>::len);
     if let Some(start) = rule.loop_from {
         // No single world violates such a rule, so the page would not show it.
         notice.raw("<div class=\"banner violation\"><p><strong class=\"bad\">✗ This run violates <code>");

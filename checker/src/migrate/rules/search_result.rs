@@ -71,5 +71,9 @@ fn doubt_about_violation(
 /// state of a row of the entity `MIGRATION`. That row enters `Converted` with the conversion, so a command that finds
 /// it there comes after the conversion.
 fn passes_conversion(rule: &RuleReport) -> bool {
-    rule.path.iter().flatten().any(|command| command.entity == MIGRATION && command.from == "Converted")
+    rule.path
+        .as_deref()
+        .unwrap_or_default()
+        .iter()
+        .any(|command| command.entity == MIGRATION && command.from == "Converted")
 }

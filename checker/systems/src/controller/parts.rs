@@ -110,7 +110,7 @@ impl<C: Controller> Explorer<'_, C> {
             verdict,
             worlds_exercised: tried.count,
             detail,
-            path,
+            path: path.map(Into::into),
             is_path_shortest: true,
             explanation: None,
             start: Vec::new(),

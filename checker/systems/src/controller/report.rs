@@ -152,7 +152,7 @@ impl<C: Controller> Explorer<'_, C> {
             verdict,
             worlds_exercised: tally.exercised,
             detail,
-            path,
+            path: path.map(Into::into),
             is_path_shortest: true,
             explanation: None,
             start: Vec::new(),

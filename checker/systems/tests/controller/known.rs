@@ -75,7 +75,7 @@ fn one_round_fewer_is_too_few() {
     let report = it.check(&declaration(), &Options::default()).unwrap_or_else(|refused| panic!("{}", refused.message));
     let broken = rule(&report, "within_rounds");
     assert_eq!(broken.verdict, Verdict::Violated);
-    let looks = broken.path.iter().flatten().filter(|step| step.command == "Look()").count();
+    let looks = broken.path.as_deref().unwrap_or_default().iter().filter(|step| step.command == "Look()").count();
     assert!(looks > it.rounds.into(), "{looks} rounds are on the path");
 }
 

@@ -127,7 +127,7 @@ fn assert_found(is_meant: fn(&str) -> bool) {
             move |desired: &DesiredState, actual: &[Container], memory: &Memory| fault(policy, desired, actual, memory);
         let report = checked(Planner { policy: policy.model(), plan: Box::new(plan) }, policy, bound);
         let found = rule(&report, name);
-        let path: Vec<_> = found.path.iter().flatten().map(|step| step.outcome.as_str()).collect();
+        let path: Vec<_> = found.path.as_deref().unwrap_or_default().iter().map(|step| step.outcome.as_str()).collect();
         if (found.verdict, path.len()) != (Verdict::Violated, steps) {
             wrong.push(format!("{what}: {name} {:?} in {} steps: {path:?}", found.verdict, path.len()));
         }

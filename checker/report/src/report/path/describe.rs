@@ -12,7 +12,13 @@ use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EntityId, Field, Out
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The statements that have been quoted so far. A long path has few different ones.
-type Statements = BTreeMap<SpanId, String>;
+type Statements = BTreeMap<SpanId, QuotedStatement>;
+
+struct QuotedStatement {
+    /// The file and the line.
+    place: String,
+    text: String,
+}
 
 /// Describes each step of a path. If a step has no recorded world after it, the interpreter computes one.
 #[must_use]
@@ -144,7 +150,10 @@ fn execution(
     let entity = system.entity(expected.entity);
     let old = before.row(expected.entity, &expected.key);
     let new = after.row(expected.entity, &expected.key);
-    let (line, _) = declaration.line(outcome.name.at);
+    let quoted = statements.entry(outcome.name.at).or_insert_with_key(|at| QuotedStatement {
+        place: format!("{}:{}", declaration.path, declaration.line(*at).0),
+        text: declaration.statement(*at),
+    });
     let event = expected.event.as_ref().map(|(id, values)| payload_text(system, &system.events[id.0], values));
     let error = expected.error.as_ref().map(|(id, values)| payload_text(system, &system.errors[id.0], values));
 
@@ -164,8 +173,8 @@ fn execution(
         taken: move_name(entity, outcome),
         changes: changes(system, expected.entity, old, new),
         others: other_rows(system, (expected.entity, &expected.key), before, after),
-        line: format!("{}:{line}", declaration.path),
-        source: statements.entry(outcome.name.at).or_insert_with(|| declaration.statement(outcome.name.at)).clone(),
+        line: quoted.place.clone(),
+        source: quoted.text.clone(),
         passes_ms: None,
         skew_ms: None,
         flow: StepFlow::of(system, id, input, &declared, Some(&expected)),
