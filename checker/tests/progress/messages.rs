@@ -57,6 +57,23 @@ fn each_condition_of_a_proof_with_messages_decides_a_pair() {
 }
 
 #[test]
+fn a_message_arrives_only_for_the_key_that_is_built_of_its_fields() {
+    need!(Z3);
+    let text = "context parcels {
+        newtype Id(Int in 1..=2); newtype Part(Int in 1..=2);
+        record Slot { order: Id, part: Part }
+        entity Parcel { key id: Slot; states initial Open, final Packed; move pack: Open -> Packed; }
+        event Opened { order: Id, part: Part }
+        command Begin(order: Id, part: Part) on Parcel[Slot { order, part }] { ok when absent => create, emit Opened { order, part = PART }; no otherwise => keep; }
+        command Pack(order: Id, part: Part) on Parcel[Slot { order, part }] from Opened { ok when in Open => move pack; no otherwise => keep; }
+        eventually ends: all p in Parcel: p in Open leads to p in Packed;
+    }";
+    let [right, faulty] = ["input.part", "1"].map(|part| planned(&text.replace("PART", part), &options()));
+    assert!(is_proved(&right, "ends"), "{}", shown(&right));
+    assert_eq!(rule(&faulty, "ends").verdict, Verdict::Violated, "{}", shown(&faulty));
+}
+
+#[test]
 fn an_open_rule_names_the_state_in_which_no_step_is_sure() {
     need!(Z3);
     let text = with_orders(

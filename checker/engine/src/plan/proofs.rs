@@ -35,7 +35,7 @@ pub enum Induction {
         reason: String,
         /// The integers of a step that breaks the rule, from a world that may be unreachable.
         numbers: Vec<i64>,
-        /// True if the solver cannot be told about some construct of the rule or of a step.
+        /// True if some construct of the rule or of a step has no encoding for the solver.
         is_unsupported: bool,
     },
 }

@@ -11,8 +11,12 @@ use selvedge_spec::interpret::{self, Input, Row, RowEvent, Value, World, wire};
 use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, SpanId, System, View};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The statements that have been quoted so far. A long path has few different ones.
-type Statements = BTreeMap<SpanId, QuotedStatement>;
+struct PathDescriber<'a> {
+    declaration: &'a Declaration,
+    commands: &'a [(CommandId, Input)],
+    /// The statements that have been quoted so far. A long path has few different ones.
+    statements: BTreeMap<SpanId, QuotedStatement>,
+}
 
 struct QuotedStatement {
     /// The file and the line.
@@ -34,35 +38,87 @@ pub fn describe_path_from(
     path: &[PathStep],
     mut now: i64,
 ) -> Vec<StepReport> {
-    let mut statements = Statements::new();
+    let mut describer = PathDescriber { declaration, commands, statements: BTreeMap::new() };
     let steps = path.iter().map(|step| {
         now = step.action.time_after(now);
-        describe_step(declaration, commands, step, now, &mut statements)
+        describer.step(step, now)
     });
     steps.collect()
 }
 
-fn describe_step(
-    declaration: &Declaration,
-    commands: &[(CommandId, Input)],
-    step: &PathStep,
-    now: i64,
-    statements: &mut Statements,
-) -> StepReport {
-    // The index of a command, of a view or of a first world, according to the kind of step.
-    let index = step.action.command as usize;
-    match step.action.way {
-        Delivery::AtOnce => execution(declaration, commands, step, now, statements),
-        Delivery::Skewed(ahead) => {
-            StepReport { skew_ms: Some(ahead), ..execution(declaration, commands, step, now, statements) }
+impl PathDescriber<'_> {
+    fn step(&mut self, step: &PathStep, now: i64) -> StepReport {
+        let Self { declaration, commands, .. } = *self;
+        // The index of a command, of a view or of a first world, according to the kind of step.
+        let index = step.action.command as usize;
+        match step.action.way {
+            Delivery::AtOnce => self.execution(step, now),
+            Delivery::Skewed(ahead) => StepReport { skew_ms: Some(ahead), ..self.execution(step, now) },
+            Delivery::Wait(length) => time::wait(length, now),
+            Delivery::Late(_) => StepReport { late: Some(Late::Lands), ..self.execution(step, now) },
+            Delivery::Issued => issue(declaration, &step.before, commands[index].0, &commands[index].1),
+            Delivery::Projected => view_update(declaration, &declaration.system.views[index]),
+            Delivery::Start => start(declaration, index, step.after.as_deref()),
         }
-        Delivery::Wait(length) => time::wait(length, now),
-        Delivery::Late(_) => {
-            StepReport { late: Some(Late::Lands), ..execution(declaration, commands, step, now, statements) }
+    }
+
+    /// A command that is executed. `now` is the true time, from which the clock of its actor may differ.
+    fn execution(&mut self, step: &PathStep, now: i64) -> StepReport {
+        let Self { declaration, commands, .. } = *self;
+        let (id, ref input) = commands[step.action.command as usize];
+        let before = &*step.before;
+        let system = &declaration.lowered;
+        // For a message, `input` selects the hidden row in which it waits. The report shows the inputs of the message.
+        let declared = interpret::declared_input(system.command(id), before, input);
+        let command = command_text(system, id, &declared) + &source_of_message(system.command(id), before, input);
+        let on_wire = wire::encode_command(system.as_declared(), id, &declared);
+
+        let expected = match interpret::step_at(system, before, id, input, step.action.reading(now)) {
+            Ok(expected) => expected,
+            Err(error) => {
+                let mut report = without_outcome(command, on_wire, &error.to_string());
+                report.flow.invocation = Some(Invocation { command: id, input: declared, outcome: None });
+                return report;
+            }
+        };
+
+        let outcome = system.command(id).outcome(expected.outcome);
+        let mut applied = before.clone();
+        interpret::apply(&mut applied, &expected);
+        let after = step.after.as_deref().unwrap_or(&applied);
+
+        let entity = system.entity(expected.entity);
+        let old = before.row(expected.entity, &expected.key);
+        let new = after.row(expected.entity, &expected.key);
+        let quoted = self.statements.entry(outcome.name.at).or_insert_with_key(|at| QuotedStatement {
+            place: format!("{}:{}", declaration.path, declaration.line(*at).0),
+            text: declaration.statement(*at),
+        });
+        let event = expected.event.as_ref().map(|(id, values)| payload_text(system, &system.events[id.0], values));
+        let error = expected.error.as_ref().map(|(id, values)| payload_text(system, &system.errors[id.0], values));
+
+        StepReport {
+            command,
+            wire: on_wire,
+            entity: entity.name.text.clone(),
+            row: wire::encode_value(system, &entity.key.ty, &expected.key).to_string(),
+            late: None,
+            by: actor(system, id),
+            outcome: outcome.wire.clone(),
+            event,
+            more_events: expected.more_events.iter().map(|more| row_event_text(system, more)).collect(),
+            error,
+            from: state_name(entity, old),
+            to: state_name(entity, new),
+            taken: move_name(entity, outcome),
+            changes: changes(system, expected.entity, old, new),
+            others: other_rows(system, (expected.entity, &expected.key), before, after),
+            line: quoted.place.clone(),
+            source: quoted.text.clone(),
+            passes_ms: None,
+            skew_ms: None,
+            flow: StepFlow::of(system, id, input, &declared, Some(&expected)),
         }
-        Delivery::Issued => issue(declaration, &step.before, commands[index].0, &commands[index].1),
-        Delivery::Projected => view_update(declaration, &declaration.system.views[index]),
-        Delivery::Start => start(declaration, index, step.after.as_deref()),
     }
 }
 
@@ -114,70 +170,6 @@ fn issue(declaration: &Declaration, before: &World, id: CommandId, input: &Input
         passes_ms: None,
         skew_ms: None,
         flow: StepFlow::of(system, id, input, &interpret::declared_input(command, before, input), None),
-    }
-}
-
-/// A command that is executed. `now` is the true time, from which the clock of its actor may differ.
-fn execution(
-    declaration: &Declaration,
-    commands: &[(CommandId, Input)],
-    step: &PathStep,
-    now: i64,
-    statements: &mut Statements,
-) -> StepReport {
-    let (id, ref input) = commands[step.action.command as usize];
-    let before = &*step.before;
-    let system = &declaration.lowered;
-    // For a message, `input` selects the hidden row in which it waits. The report shows the inputs of the message.
-    let declared = interpret::declared_input(system.command(id), before, input);
-    let command = command_text(system, id, &declared) + &source_of_message(system.command(id), before, input);
-    let on_wire = wire::encode_command(system.as_declared(), id, &declared);
-
-    let expected = match interpret::step_at(system, before, id, input, step.action.reading(now)) {
-        Ok(expected) => expected,
-        Err(error) => {
-            let mut report = without_outcome(command, on_wire, &error.to_string());
-            report.flow.invocation = Some(Invocation { command: id, input: declared, outcome: None });
-            return report;
-        }
-    };
-
-    let outcome = system.command(id).outcome(expected.outcome);
-    let mut applied = before.clone();
-    interpret::apply(&mut applied, &expected);
-    let after = step.after.as_deref().unwrap_or(&applied);
-
-    let entity = system.entity(expected.entity);
-    let old = before.row(expected.entity, &expected.key);
-    let new = after.row(expected.entity, &expected.key);
-    let quoted = statements.entry(outcome.name.at).or_insert_with_key(|at| QuotedStatement {
-        place: format!("{}:{}", declaration.path, declaration.line(*at).0),
-        text: declaration.statement(*at),
-    });
-    let event = expected.event.as_ref().map(|(id, values)| payload_text(system, &system.events[id.0], values));
-    let error = expected.error.as_ref().map(|(id, values)| payload_text(system, &system.errors[id.0], values));
-
-    StepReport {
-        command,
-        wire: on_wire,
-        entity: entity.name.text.clone(),
-        row: wire::encode_value(system, &entity.key.ty, &expected.key).to_string(),
-        late: None,
-        by: actor(system, id),
-        outcome: outcome.wire.clone(),
-        event,
-        more_events: expected.more_events.iter().map(|more| row_event_text(system, more)).collect(),
-        error,
-        from: state_name(entity, old),
-        to: state_name(entity, new),
-        taken: move_name(entity, outcome),
-        changes: changes(system, expected.entity, old, new),
-        others: other_rows(system, (expected.entity, &expected.key), before, after),
-        line: quoted.place.clone(),
-        source: quoted.text.clone(),
-        passes_ms: None,
-        skew_ms: None,
-        flow: StepFlow::of(system, id, input, &declared, Some(&expected)),
     }
 }
 
