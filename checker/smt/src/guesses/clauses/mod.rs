@@ -40,9 +40,17 @@ impl ClauseSpace {
     /// Lists the spaces of a breadth, those of fewer rows first. They lack equations between numbers, which only
     /// observed rows can suggest.
     pub fn all(flow: &ValueFlow<'_>, vocabularies: &[Vocabulary<'_>], breadth: Breadth) -> Vec<Self> {
-        let mut spaces: Vec<_> =
-            vocabularies.iter().map(|own| one_row::space(flow, own, vocabularies, breadth)).collect();
-        spaces.extend(several_rows::spaces(flow, vocabularies, breadth));
+        // The entities that the flow does not cover come last, and get a space without clauses.
+        let (covered, others) = vocabularies.split_at(vocabularies.partition_point(|it| flow.covers(it.row.entity)));
+        let mut spaces: Vec<_> = covered.iter().map(|own| one_row::space(flow, own, vocabularies, breadth)).collect();
+        spaces.extend(others.iter().map(|other| Self {
+            entities: vec![other.row.entity],
+            premises: Vec::new(),
+            conclusions: Vec::new(),
+            max_premises: 0,
+            is_cut: false,
+        }));
+        spaces.extend(several_rows::spaces(flow, covered, breadth));
         spaces
     }
 

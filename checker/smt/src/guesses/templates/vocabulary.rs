@@ -30,7 +30,7 @@ pub struct Vocabulary<'s> {
 }
 
 impl<'s> Vocabulary<'s> {
-    /// Returns the vocabulary of each entity that the flow covers. The others come last.
+    /// Returns the vocabulary of each entity.
     pub fn all(flow: &ValueFlow<'s>) -> Vec<Self> {
         let system = flow.places.system;
         let has_lists = has_list_operations(system);
@@ -42,12 +42,7 @@ impl<'s> Vocabulary<'s> {
             let row = BoundRow { system, entity, depth: 0 };
             Self { row, terms, links, restated, has_lists, list_sums, limits: flow.limits.clone() }
         };
-        restate(system)
-            .into_iter()
-            .enumerate()
-            .take_while(|(index, _)| flow.covers(EntityId(*index)))
-            .map(vocabulary)
-            .collect()
+        restate(system).into_iter().enumerate().map(vocabulary).collect()
     }
 
     /// Returns true if the entity is a log of emitted messages: a hidden one, which the checker has added.
