@@ -1,6 +1,7 @@
 //! The rules of a check: the built-in rules, the declared rules, and their evaluation on a world or a step.
 
 pub(crate) mod compiled;
+pub(crate) mod emissions;
 pub(crate) mod evaluate;
 pub mod facts;
 mod observed_step;

@@ -3,7 +3,7 @@
 //! The row *waits* from a world in which it satisfies `P`, until it satisfies `Q` or is deleted. A fair run in which it
 //! waits forever is a *hang*.
 
-use crate::simulation::pending::is_sure_to_arrive;
+use super::emissions::is_sure_to_arrive;
 use selvedge_spec::interpret::{Row, Scope, World};
 use selvedge_spec::ir::build::{all, not};
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, OutcomeId, RuleBody, System};

@@ -51,7 +51,6 @@ pub(crate) use boundaries::constants_of;
 #[cfg(feature = "solver")]
 pub(crate) use hangs::HangSolver;
 pub(crate) use lassos::seek_hangs;
-pub(crate) use stored::stored_elements;
 pub(crate) use swarm::SwarmEffort;
 
 use crate::declaration::{CommandError, Declaration};

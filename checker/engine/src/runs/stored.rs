@@ -16,11 +16,6 @@ pub(super) fn stored_instants(world: &World) -> Vec<&Value> {
     field_values(world).filter(|value| matches!(value, Value::Timestamp(_))).collect()
 }
 
-/// Returns the number of elements in all lists.
-pub(crate) fn stored_elements(world: &World) -> usize {
-    field_values(world).map(|value| if let Value::List(elements) = value { elements.len() } else { 0 }).sum()
-}
-
 /// Returns a wait until the last stored instant, if that lies in the future.
 pub(super) fn wait_for_last_instant(simulation: &Simulation<'_>) -> Option<RunStep> {
     let last = stored_instants(&simulation.world).into_iter().filter_map(Value::millis).max()?;

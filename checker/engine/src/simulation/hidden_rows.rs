@@ -1,35 +1,9 @@
-//! The parts from which proofs build their hidden entities for messages, and the emissions that change these.
+//! The parts from which proofs build their hidden entities for messages.
 
 use selvedge_spec::ir::{
-    Assignment, Command, Effect, Emission, Entity, EntityId, EventId, Fact, Facts, Field, FieldId, Known, Lookup, Name,
-    Outcome, Path, Presence, RelatedChange, Root, SpanId, State, StateId, Step, System, Target, Type, ValueExpr,
+    Assignment, Effect, Entity, Fact, Facts, Field, FieldId, Known, Lookup, Name, Path, Presence, RelatedChange, Root,
+    SpanId, State, StateId, Step, Target, Type, ValueExpr,
 };
-
-/// An event in an outcome, with the row that emits it.
-pub(super) struct EmittedBy<'o> {
-    pub(super) emission: &'o Emission,
-    pub(super) entity: EntityId,
-    pub(super) key: Path,
-}
-
-pub(super) fn emissions_of(system: &System, event: EventId) -> impl Iterator<Item = EmittedBy<'_>> {
-    let outcomes = system.commands.iter().flat_map(|command| command.outcomes.iter().map(move |it| (command, it)));
-    outcomes.filter_map(move |(command, outcome)| emitted_by(command, outcome, event))
-}
-
-/// Finds an event in an outcome. If the event sends a command, the analysis allows it only once in an outcome, and
-/// never within `also each`.
-pub(super) fn emitted_by<'o>(command: &Command, outcome: &'o Outcome, event: EventId) -> Option<EmittedBy<'o>> {
-    if let Some(emission) = outcome.emits.iter().find(|emission| emission.event == event) {
-        return Some(EmittedBy { emission, entity: command.entity, key: input(command.key_input) });
-    }
-
-    outcome.also.iter().find_map(|also| {
-        let emission = also.emits.iter().find(|emission| emission.event == event)?;
-        let Target::One(row) = &also.target else { unreachable!("`also each` emits no message") };
-        Some(EmittedBy { emission, entity: row.entity, key: row.key.clone() })
-    })
-}
 
 pub(super) fn input(index: usize) -> Path {
     Path { root: Root::Input, steps: vec![Step::Input(index)] }

@@ -11,8 +11,9 @@
 //! The solver chooses the key of a new row. It may replace an older row, which only adds runs. No interpreter executes
 //! these commands: a [simulation](super::simulation) executes the declared ones, and fills the logs itself.
 
-use super::hidden_rows::{EmittedBy, created, emissions_of, emitted_by, hidden_entity, hidden_field, input};
+use super::hidden_rows::{created, hidden_entity, hidden_field, input};
 use super::pending::PendingFlags;
+use crate::rules::emissions::{EmittedBy, emissions_of, emitted_by};
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::build::{all, any, compare};
 use selvedge_spec::ir::{

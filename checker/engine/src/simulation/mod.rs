@@ -145,6 +145,12 @@ impl<'a> Simulation<'a> {
         self.world.all_rows().count() + self.messages.len()
     }
 
+    /// Returns the number of elements in the lists of all rows.
+    pub(crate) fn element_count(&self) -> usize {
+        let values = self.world.all_rows().flat_map(|(_, row)| row.fields.iter().flatten());
+        values.map(|value| if let Value::List(elements) = value { elements.len() } else { 0 }).sum()
+    }
+
     pub(crate) fn deliveries(&self) -> Vec<PossibleDelivery> {
         let mut deliveries = Vec::new();
         for (index, message) in self.messages.iter().enumerate() {

@@ -8,11 +8,12 @@
 //! `pending Confirm[id]` set". No flag stays set without `Confirm` running, because only commands whose messages
 //! [are sure to arrive](is_sure_to_arrive) get one.
 
-use super::hidden_rows::{created, emissions_of, emitted_by, hidden_entity, hidden_field, input};
+use super::hidden_rows::{created, hidden_entity, hidden_field, input};
+use crate::rules::emissions::{emitted_by, is_sure_to_arrive};
 use selvedge_spec::interpret::{Input, Row, Value, World};
 use selvedge_spec::ir::{
-    Command, CommandId, Effect, Emission, Entity, EntityId, EventId, Expr, Literal, Lookup, Path, Root, RuleKind, Slot,
-    StateId, Step, System, Type, ValueExpr,
+    Command, CommandId, Emission, Entity, EntityId, Expr, Literal, Lookup, Path, Root, RuleKind, Slot, StateId, Step,
+    System, Type, ValueExpr,
 };
 
 /// The commands that have flags, each with their entity.
@@ -67,32 +68,6 @@ pub(super) fn addressed_key(command: &Command, values: &[Option<Value>]) -> Valu
 
 fn flag_row(key: &Value, is_set: bool) -> Row {
     Row { key: key.clone(), state: StateId(0), fields: vec![Some(Value::Bool(is_set))] }
-}
-
-/// Returns true if a command has `from`, and accepts each of its messages in the end, in every fair run.
-///
-/// Only a rejection holds a message back for ever: by the command itself, by another that gets the same event of the
-/// outbox, or by one that gets an earlier event of the same queue.
-pub(crate) fn is_sure_to_arrive(system: &System, id: CommandId) -> bool {
-    let command = system.command(id);
-    let Some(event) = command.from.as_ref().and_then(|from| from.event) else { return false };
-
-    let is_always_accepted = |event| system.commands.iter().filter(|it| it.comes_from(event)).all(never_rejects);
-    let is_in_queue_of = |event: EventId, sender| {
-        !system.events[event.0].is_unordered && emissions_of(system, event).any(|emitted| emitted.entity == sender)
-    };
-    let mut of_outbox = emissions_of(system, event).map(|it| it.entity).filter(|sender| !system.is_outside(*sender));
-
-    never_rejects(command)
-        && of_outbox.all(|sender| {
-            let received = system.commands.iter().filter_map(|other| other.from.as_ref()?.event);
-            let mut earlier = received.filter(|other| is_in_queue_of(event, sender) && is_in_queue_of(*other, sender));
-            is_always_accepted(event) && earlier.all(is_always_accepted)
-        })
-}
-
-fn never_rejects(command: &Command) -> bool {
-    !command.outcomes.iter().any(|outcome| matches!(outcome.effect, Effect::Reject { .. }))
 }
 
 /// Lets the outcomes of a receiver clear its flags, and those that emit its event set them.

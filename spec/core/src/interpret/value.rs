@@ -123,6 +123,7 @@ impl Value {
             (_, Type::Ref(entity)) => self.to_literal(system, system.identity(*entity)),
             (_, Type::Named(id)) => match (self, &system.type_def(*id).kind) {
                 (_, TypeKind::Newtype(base, _)) => Literal::Newtype(*id, Box::new(self.to_literal(system, base))),
+                (Self::Json(text), TypeKind::External(_)) => Literal::Json(text.to_string()),
                 (Self::Variant(index), _) => Literal::Variant(*id, *index),
                 (Self::Record(values), TypeKind::Record(fields)) => {
                     let parts = values.iter().zip(fields);

@@ -56,7 +56,7 @@ impl BoundSketch {
         refuse_oversize(&added, &scope);
 
         system.bounds.push(added);
-        sink.into_diagnostics().is_empty().then_some(system)
+        if sink.into_diagnostics().is_empty() { Some(system) } else { None }
     }
 
     /// Writes the entries as a user would declare them.

@@ -16,7 +16,6 @@ pub(super) use hang::shortened_hang;
 
 use super::Setting;
 use crate::rules::RuleId;
-use crate::runs::stored_elements;
 use crate::simulation::{MAX_SHORTENED, Run, Simulation};
 use edits::edits_of;
 use selvedge_spec::interpret::Scope;
@@ -169,5 +168,5 @@ impl Shortener<'_, '_> {
 }
 
 fn size_with_elements(simulation: &Simulation<'_>) -> usize {
-    simulation.size() + stored_elements(&simulation.world) / ELEMENTS_PER_ROW
+    simulation.size() + simulation.element_count() / ELEMENTS_PER_ROW
 }

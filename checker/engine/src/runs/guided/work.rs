@@ -7,7 +7,6 @@
 //! The sightings of a step cost work too.
 
 use crate::entity_reads::quantifier_depth;
-use crate::runs::stored::stored_elements;
 use crate::simulation::Simulation;
 use selvedge_spec::ir::{Expr, Outcome, System, Target, operands};
 use selvedge_spec::proof_scope::searched_condition;
@@ -75,7 +74,7 @@ impl WorkBudget {
 
     /// Charges an observed step from a simulation, apart from its sightings.
     pub(super) fn charge_step(&mut self, before: &Simulation<'_>) {
-        self.spent += 1 + before.size() / SIZE_PER_WORK + stored_elements(&before.world) / ELEMENTS_PER_WORK;
+        self.spent += 1 + before.size() / SIZE_PER_WORK + before.element_count() / ELEMENTS_PER_WORK;
         self.charge_nested_quantifiers(before);
     }
 
