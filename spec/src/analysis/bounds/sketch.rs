@@ -50,7 +50,8 @@ impl BoundSketch {
 
         let sink = Sink::without_lints();
         let scope = GlobalScope::without_names(NameSet::default(), &sink);
-        let (members, comparisons) = (Members::new(&system), Comparisons::of(&system));
+        let members = Members::new(&system);
+        let comparisons = Comparisons::of(&system);
         let decl = self.declared(&system, name);
         let added = bound(&decl, &scope, &system, &members, &NameSet::default(), &Totals::default(), &comparisons);
         refuse_oversize(&added, &scope);
