@@ -60,7 +60,7 @@ pub(crate) enum PathTarget {
     Rules,
 }
 
-/// How far a search has come through the sizes. A later round can go on from there.
+/// The position of a search among the sizes. A later round can go on from there.
 #[derive(Default)]
 pub(crate) struct PathProgress {
     next_size: usize,
