@@ -135,12 +135,31 @@ fn a_rank_is_found_although_many_questions_are_hard() {
 
 #[test]
 #[ignore = "slow: tries every method on each design"]
-fn a_right_design_without_a_proof_passes_after_the_edit_that_it_is_told() {
+fn a_right_design_without_a_proof_passes_with_the_edit_or_the_options_that_it_is_told() {
     need!(Z3);
     let options = Options { threads: Some(1), ..Options::default() };
-    let texts = UNDECIDED_RIGHT.iter().map(|name| decided_text("right", name, &[]).expect("it is there"));
-    let edited = texts.filter(|text| assert_passes_after_edits(&planned(text, &options), &options)).count();
-    assert!(edited * 2 > UNDECIDED_RIGHT.len(), "only {edited} designs get an edit");
+    for name in UNDECIDED_RIGHT {
+        let report = planned(&decided_text("right", name, &[]).expect("it is there"), &options);
+        if assert_passes_after_edits(&report, &options) {
+            continue;
+        }
+        let advice = shown(&report);
+        let rules = proposed_rules(&advice);
+        if rules.is_empty() {
+            // Only the author can tell whether an unreached transition is meant.
+            assert!(advice.contains("#[allow(every_outcome_reached"), "{name} is told no way to pass:\n{advice}");
+            continue;
+        }
+        let again = CheckPlan::new().only_rules(&rules).check_interpreted(&report.declaration, &options);
+        assert_eq!(again.expect("the rules exist").verdict, Verdict::Holds, "{name}:\n{advice}");
+    }
+}
+
+/// Lists the rules that a text report proposes to select with `--rule`.
+fn proposed_rules(report: &str) -> Vec<String> {
+    let Some((_, advice)) = report.split_once("Or check only what was shown, with") else { return Vec::new() };
+    let options = advice.split('`').nth(1).expect("the options are quoted");
+    options.split_whitespace().filter(|word| *word != "--rule").map(str::to_owned).collect()
 }
 
 /// Returns the text of a design; `None` if the folder lacks it, or the check leaves it undecided.
