@@ -12,6 +12,7 @@ source benches/figures.sh
 all_runs() {
     run compiled 50 'generated code and the interpreter, through the macro and rustc' tests checker \
         random::compiled time::random::timed_paths outside::random::generated_services unbounded::compiled::
+    run expressions 40 'rustc, the interpreter, generated code and the encoding for Z3, on random expressions' tests checker random::rust::
     run databases 200 'generated code on both databases, and the interpreter' databases
     run engines 40 'the three engines, the step cache, symmetry, and explicit queues of messages' tests checker \
         random::engines_agree_on rows_are_related no_fault_of_random soundness::keys:: soundness::classes:: outside::random::engines_agree

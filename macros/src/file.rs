@@ -4,6 +4,7 @@ use crate::expand::{self, Runtime, compile_error};
 use proc_macro2::{Literal, TokenStream, fallback};
 use quote::quote;
 use selvedge_spec::diagnostics::render_plain_lex_error;
+use selvedge_spec::ir::System;
 use selvedge_spec::{Spans, examine, render_plain, source};
 use std::path::Path;
 use std::{env, fs};
@@ -40,14 +41,16 @@ fn expand_text(path: &str, text: &str, name: &Literal, runtime: &Runtime) -> Tok
     let expand_errors = |messages: Vec<String>| -> TokenStream {
         messages.iter().map(|message| compile_error(name.span(), message)).collect()
     };
-    let (system, messages) = match with_line_numbers(|| check(path, text)) {
+    let CheckedFile { system, narrow, messages } = match with_line_numbers(|| check(path, text)) {
         Ok(checked) => checked,
         Err(message) => return expand_errors(vec![message]),
     };
     // The compiler does not know locations in the file, so all names get the location of the macro call.
     let spans = Spans::default();
     let expanded = match &system {
-        Some(system) if messages.is_empty() => expand::expand(system, &spans, runtime),
+        Some(system) if messages.is_empty() => {
+            expand::expand(system, &spans, narrow.as_ref().map(|it| (it, &spans)), runtime)
+        }
         Some(system) => expand::expand_skeleton(system, &spans, runtime),
         None => TokenStream::new(),
     };
@@ -55,16 +58,21 @@ fn expand_text(path: &str, text: &str, name: &Literal, runtime: &Runtime) -> Tok
     quote!(#errors #expanded)
 }
 
-/// Checks the declaration. Returns the system and its errors as rendered text, because the compiler cannot point into
-/// the file.
-///
-/// The result contains no tokens, which would not outlive [`with_line_numbers`].
-fn check(path: &str, text: &str) -> Result<(Option<selvedge_spec::ir::System>, Vec<String>), String> {
+/// The analysis of a file. It contains no tokens, which would not outlive [`with_line_numbers`].
+struct CheckedFile {
+    system: Option<System>,
+    /// The system where a `usize` has 32 bits.
+    narrow: Option<System>,
+    /// The errors as rendered text, because the compiler cannot point into the file.
+    messages: Vec<String>,
+}
+
+fn check(path: &str, text: &str) -> Result<CheckedFile, String> {
     let found = source::declarations(text, false).map_err(|error| render_plain_lex_error(&error, text, path))?;
     let analysis = examine(found.into_iter().collect(), true);
     let messages =
         analysis.diagnostics.iter().map(|problem| render_plain(problem, &analysis.spans, text, path)).collect();
-    Ok((analysis.system, messages))
+    Ok(CheckedFile { system: analysis.system, narrow: analysis.narrow.and_then(|it| it.system), messages })
 }
 
 /// Runs a function with the tokens of `proc_macro2` instead of the compiler's. Only they have line numbers for a text

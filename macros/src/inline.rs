@@ -8,11 +8,14 @@ use selvedge_spec::{Analysis, Diagnostic, Spans, examine};
 /// Expands a correct declaration in full. Otherwise emits an error for each problem, and the types, so that code which
 /// uses them causes no further errors.
 pub(crate) fn expand_inline(declaration: TokenStream, runtime: &Runtime) -> TokenStream {
-    let Analysis { system, spans, diagnostics, .. } = examine(declaration, true);
+    let Analysis { system, spans, diagnostics, narrow, .. } = examine(declaration, true);
     let expand_error = |error: &Diagnostic| compile_error(spans.span(error.at), &render_message(error, &spans));
     let errors: TokenStream = diagnostics.iter().map(expand_error).collect();
     match &system {
-        Some(system) if diagnostics.is_empty() => expand::expand(system, &spans, runtime),
+        Some(system) if diagnostics.is_empty() => {
+            let narrow = narrow.as_ref().and_then(|it| Some((it.system.as_ref()?, &it.spans)));
+            expand::expand(system, &spans, narrow, runtime)
+        }
         Some(system) => {
             let skeleton = expand::expand_skeleton(system, &spans, runtime);
             quote!(#errors #skeleton)

@@ -27,7 +27,7 @@ pub use crate::{
 #[cfg(feature = "alloc")]
 pub use allocating::*;
 pub use integer::Integer;
-pub use machine::{DefaultHolder, Events, assert_fits, earliest, events, u64_fits, usize_fits};
+pub use machine::{DefaultHolder, Events, earliest, events};
 pub use selvedge_arithmetic::fnv1a;
 #[cfg(feature = "serde")]
 pub use serializing::*;

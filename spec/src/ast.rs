@@ -2,24 +2,33 @@
 
 mod binding;
 mod bound;
+mod compound;
 mod condition;
 mod effect;
 mod machine;
+mod pattern;
 mod rule;
 mod table;
+mod walk;
 
 pub(crate) use binding::{LetDecl, LetUse};
 pub(crate) use bound::{BoundDecl, BoundEntry, ConstantDecl, DomainDecl, FirstRowDecl, StartDecl};
+pub(crate) use compound::{
+    BitOperator, Compound, CompoundForm, Constructor, ElementQuery, FunctionDecl, ParameterDecl, QueryResult,
+    RustCallDecl, Selector, ValueType, Variable, nth_field,
+};
 pub(crate) use condition::{
     Aggregate, AggregateDecl, ArithmeticDecl, Calendar, CalendarDecl, ConditionDecl, LimitedDecl, LiteralDecl, Operand,
     Overflow, PathDecl, Quantifier, RecordDecl,
 };
 pub(crate) use effect::{AlsoDecl, AssignDecl, EffectDecl, TargetDecl, ValueDecl};
 pub(crate) use machine::{MachineDecl, SealDecl};
+pub(crate) use pattern::Pattern;
 pub(crate) use rule::{FairDecl, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
 pub(crate) use table::{ColumnDecl, ColumnTypeDecl, SpellingDecl, TableDecl};
+pub(crate) use walk::Extent;
 
-use crate::ir::{Boundary, Name, Role, RustType, SpanId};
+use crate::ir::{Boundary, Name, Role, RustType, SpanId, TypeOrigin};
 use std::cell::Cell;
 use std::fmt;
 use std::ops::Range;
@@ -32,6 +41,7 @@ pub(crate) struct Context {
     pub(crate) version: Option<String>,
     pub(crate) wire: Vec<WireSetting>,
     pub(crate) constants: Vec<ConstDecl>,
+    pub(crate) functions: Vec<FunctionDecl>,
     /// Each use of a constant or a `let`, with the location of its declaration. The parser has replaced it by the value.
     pub(crate) constant_uses: Vec<(Name, SpanId)>,
     pub(crate) let_uses: Vec<LetUse>,
@@ -69,7 +79,7 @@ impl Context {
 }
 
 /// The documentation and the attributes before a declared item.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Attributes {
     pub(crate) docs: String,
     pub(crate) allows: Vec<Allow>,
@@ -78,7 +88,7 @@ pub(crate) struct Attributes {
 }
 
 /// One `#[allow(code, reason = "...")]`.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Allow {
     pub(crate) code: Name,
     pub(crate) reason: Option<String>,
@@ -110,7 +120,7 @@ pub(crate) struct ActorDecl {
 }
 
 /// `name: Type?` or `name: Type as "wireName"`.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct FieldDecl {
     pub(crate) attributes: Attributes,
     pub(crate) name: Name,
@@ -136,6 +146,16 @@ pub(crate) enum TypeRef {
     Ref(Name),
 }
 
+impl TypeRef {
+    /// The name inside all lists and sets.
+    pub(crate) fn innermost(&self) -> &Name {
+        match self {
+            Self::Named(name) | Self::Ref(name) => name,
+            Self::List(element) | Self::Set(element) => element.innermost(),
+        }
+    }
+}
+
 impl fmt::Display for TypeRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -157,6 +177,14 @@ pub(crate) struct TypeDecl {
     pub(crate) rust: Option<RustType>,
     /// True if the parser has declared it for a Rust integer, such as `u8`.
     pub(crate) is_rust_integer: bool,
+    pub(crate) origin: TypeOrigin,
+}
+
+impl TypeDecl {
+    /// Creates a type that its author has declared as it is.
+    pub(crate) fn new(attributes: Attributes, name: Name, kind: TypeDeclKind) -> Self {
+        Self { attributes, name, kind, rust: None, is_rust_integer: false, origin: TypeOrigin::Declared }
+    }
 }
 
 #[derive(Debug)]
@@ -173,8 +201,8 @@ pub(crate) enum TypeDeclKind {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RangeDecl {
     pub(crate) at: SpanId,
-    pub(crate) low: i64,
-    pub(crate) high: i64,
+    pub(crate) low: i128,
+    pub(crate) high: i128,
     /// True if both ends are durations, in milliseconds.
     pub(crate) is_duration: bool,
 }

@@ -111,7 +111,7 @@ fn url_parameters<'s>(system: &'s System, path: Vec<&'s str>, field: &'s Field) 
         return Vec::new();
     }
     let form = match (system.underlying_type(&field.ty), system.underlying_kind(&field.ty)) {
-        (_, Some(TypeKind::Record(fields))) => {
+        (_, Some(TypeKind::Record(fields))) if !system.is_composite(&field.ty) => {
             let below = |inner: &'s Field| url_parameters(system, [&path[..], &[inner.wire.as_str()]].concat(), inner);
             let mut parts: Vec<_> = fields.iter().flat_map(below).collect();
             // Without a required part, a URL could not tell the empty record from an absent one.

@@ -92,6 +92,8 @@ pub struct Analysis {
     pub uses: References,
     /// All problems, in the order of the text. If there are none, the system is valid.
     pub diagnostics: Vec<Diagnostic>,
+    /// The same where a `usize` has 32 bits, if the declaration is valid and has one.
+    pub narrow: Option<Box<Analysis>>,
 }
 
 impl Analysis {

@@ -5,6 +5,7 @@ use crate::ast::{ConditionDecl, Context, RuleBodyDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink, Spans};
 use crate::examine::examine_without_lints;
+use crate::ir::PointerWidth;
 use crate::ir::{Expr, RuleBody, SpanId, System};
 use crate::parse::with_self_as;
 use crate::source;
@@ -65,7 +66,8 @@ pub fn parse_lemma(declaration: TokenStream, system: &System, text: &str) -> Res
 /// Parses a declaration, and a condition over worlds with its constants.
 fn parse_condition(declaration: TokenStream, condition: TokenStream, sink: &Sink) -> Option<(Context, ConditionDecl)> {
     let name = unused_name(&declaration);
-    let (context, _) = crate::parse::parse(with_rule(declaration, condition), &Spans::default(), sink)?;
+    let (context, _) =
+        crate::parse::parse(with_rule(declaration, condition), PointerWidth::Wide, &Spans::default(), sink)?;
     let RuleBodyDecl::World(condition) = &context.rules.iter().find(|rule| rule.name.text == name)?.body else {
         return None;
     };

@@ -119,7 +119,8 @@ pub(crate) fn encode_plain(dialect: Dialect, column: &Column, value: &Value) -> 
         }
         (ColumnType::Json, _) if is_postgres => Ok(jsonb_text(value)),
         (ColumnType::Json, _) => Ok(canonical(value)),
-        (ColumnType::Int, Value::Number(number)) => Ok(number.to_string()),
+        (ColumnType::Int, Value::Number(number)) if number.is_i64() => Ok(number.to_string()),
+        (ColumnType::Int, Value::Number(_)) => refuse("a database stores no integer beyond `i64::MAX`"),
         _ => refuse("the column has another type"),
     }
 }

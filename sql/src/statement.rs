@@ -75,7 +75,7 @@ impl Statement {
     pub(crate) fn cell(&mut self, column: &Column, text: Option<String>) -> &mut Self {
         self.parameter(match column.ty {
             _ if matches!(mapping::sql_type(column), Some(SqlType::Numeric(..))) => Parameter::Text(text),
-            // Only the key of `get` can be another number than an `i64`, and no row has it.
+
             ColumnType::Int => Parameter::Integer(text.and_then(|text| text.parse().ok())),
             _ => Parameter::Text(text),
         });
@@ -94,7 +94,9 @@ impl Statement {
         let dialect = self.dialect;
         for (index, (column, value)) in mapping::split(column, Some(value)).enumerate() {
             self.push(if index == 0 { "" } else { " AND " });
-            if let (Some(_), Some(value)) = (mapping::sql_type(column), value)
+            if column.ty == ColumnType::Int && value.is_some_and(|value| value.is_number() && !value.is_i64()) {
+                self.truth(false);
+            } else if let (Some(_), Some(value)) = (mapping::sql_type(column), value)
                 && mapping::narrow(dialect, column, cell::encode_plain(dialect, column, value)?).is_err()
             {
                 self.truth(false);

@@ -1,4 +1,4 @@
-//! Machines that compute as Rust does, refuse numbers beyond their range, and check what they decode.
+//! Machines that compute as Rust does, take the largest numbers, and check what they decode.
 
 use crate::formats::assert_round_trips;
 use selvedge::{Timestamp, wire};
@@ -89,26 +89,24 @@ mod log {
 
 use log::{AnyLog, Entry, Log, LogStore, commands};
 
-const LARGEST: u64 = i64::MAX.cast_unsigned();
-
 #[test]
-fn a_number_beyond_its_declared_range_is_refused_on_every_way() {
+fn the_largest_u64_and_usize_are_taken_on_every_way() {
     let now = Timestamp::from_millis(0);
     let nested = |term| Entry { term: None, parts: vec![Entry { term: Some(term), parts: Vec::new() }] };
-    let log = const { Log::new(LARGEST) }.note(nested(LARGEST)).unwrap();
-    assert_eq!(log.clone().note(nested(LARGEST + 1)).unwrap_err().subject, log);
-
-    let mut any = log.into_any();
-    assert!(any.write(1 << 32, now).is_err() && any.write(1, now).is_ok());
-    assert_eq!((any.offset(), any.size()), (LARGEST, Some(1)));
+    let mut any = const { Log::new(u64::MAX - 1) }.note(nested(u64::MAX)).into_any();
+    any.write(5, now).unwrap();
+    assert_eq!((any.offset(), any.size()), (u64::MAX, Some(5)));
     assert_round_trips(&any);
+    any.write(usize::MAX, now).unwrap();
+    assert!(matches!(any, AnyLog::Full(_)));
 
     let mut store = LogStore::new();
-    assert!(store.execute(commands::New { instance: 0, offset: LARGEST + 1 }.into(), now).error.is_some());
-    assert!(store.execute(commands::New { instance: 0, offset: 0 }.into(), now).error.is_none());
-    assert!(store.execute(commands::Write { instance: 0, n: 1 << 32 }.into(), now).error.is_some());
-    assert!(wire::from_str::<commands::Write>(r#"{"instance":0,"n":4294967296}"#).is_err());
-    assert!(std::panic::catch_unwind(|| Log::new(LARGEST + 1)).is_err());
+    assert!(store.execute(commands::New { instance: 0, offset: u64::MAX }.into(), now).error.is_none());
+    assert!(store.execute(commands::Write { instance: 0, n: usize::MAX }.into(), now).error.is_none());
+
+    let decode = |offset: &str| wire::from_str::<commands::New>(&format!(r#"{{"instance":0,"offset":{offset}}}"#));
+    assert_eq!(decode("18446744073709551615").unwrap().offset, u64::MAX);
+    assert!(decode("18446744073709551616").is_err() && decode("-1").is_err());
 }
 
 #[test]
@@ -134,8 +132,8 @@ fn the_earliest_timer_fires_and_none_before_its_deadline() {
     let [start, early, late] = [0, 999, 5_000].map(Timestamp::from_millis);
     assert_eq!(Log::new(0).next_deadline(), None);
 
-    let log::OpenOrFull::Open(open) = Log::new(0).write(1, start).unwrap() else { panic!("one byte fits") };
+    let log::OpenOrFull::Open(open) = Log::new(0).write(1, start) else { panic!("one byte fits") };
     assert_eq!(open.clone().flush(early).unwrap_err().subject, open);
     assert_eq!(open.clone().into_any().handle_timeout(late), Some(log::Flushed {}.into()));
-    assert_eq!(open.write(10, start).unwrap().into_any().handle_timeout(late), Some(log::Expired {}.into()));
+    assert_eq!(open.write(10, start).into_any().handle_timeout(late), Some(log::Expired {}.into()));
 }

@@ -102,7 +102,6 @@ const PAIRS: &[(&str, Code)] = &[
     ("input.any > 0 => set { «is_low¦label» = self.is_low implies (self.count < 3) }", Code::TypeMismatch),
     ("input.any > 0 => set { «is_low¦label» = (self.count < 3) implies (input.alias is none) }", Code::TypeMismatch),
     ("input.any > 0 => set { is_low = «!self.is_low¦!present» }", Code::TypeMismatch),
-    ("input.any > 0 => set { is_low = «count(¦(some »x in Item: x.id == input.id)« > 0¦» }", Code::TypeMismatch),
 ];
 
 /// `Tag` has fewer fields than `Item`, so a field of an item is none of a tag.

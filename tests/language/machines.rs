@@ -58,10 +58,7 @@ const SPELLINGS: &[(&str, &str)] = &[
         "always r: matches!(self.spare, None | Some(1));",
         "always r: self.spare is none || self.spare is some && self.spare == 1;",
     ),
-    (
-        "k: usize; go: A => set { k = self.list.len() };",
-        "k: usize; go: A => set { k = min(len(self.list), usize::MAX) };",
-    ),
+    ("k: usize; go: A => set { k = self.list.len() };", "k: usize; go: A => set { k = len(self.list) };"),
     ("go(present: bool): A when !present;", "go(present: Bool): A when !input.present;"),
     (
         "newtype N(u8); newtype K(i8 in 1..=2); go(a: N, b: K): A;",

@@ -163,14 +163,14 @@ fn chains_of_one_or_no_operand_are_printed() {
 
 #[test]
 fn sets_of_integers_read_as_comparisons() {
-    let text = |ranges: &[(i64, i64)]| int_set(&IntSet { ranges: ranges.to_vec() });
+    let text = |ranges: &[(i128, i128)]| int_set(&IntSet { ranges: ranges.to_vec() });
     assert_eq!(text(&[(0, 0)]), "= 0");
-    assert_eq!(text(&[(i64::MIN, -1), (1, i64::MAX)]), "!= 0");
+    assert_eq!(text(&[(IntSet::LOW, -1), (1, IntSet::HIGH)]), "!= 0");
     assert_eq!(text(&[(1, 5)]), "in 1..=5");
-    assert_eq!(text(&[(i64::MIN, 3)]), "<= 3");
-    assert_eq!(text(&[(4, i64::MAX)]), ">= 4");
-    assert_eq!(text(&[(0, 0), (2, 3), (9, i64::MAX)]), "in {0, 2..=3, 9..}");
-    assert_eq!(text(&[(i64::MIN, i64::MAX)]), "any");
+    assert_eq!(text(&[(IntSet::LOW, 3)]), "<= 3");
+    assert_eq!(text(&[(4, IntSet::HIGH)]), ">= 4");
+    assert_eq!(text(&[(0, 0), (2, 3), (9, IntSet::HIGH)]), "in {0, 2..=3, 9..}");
+    assert_eq!(text(&[(IntSet::LOW, IntSet::HIGH)]), "any");
 }
 
 #[test]

@@ -18,7 +18,7 @@ const LONG_PROFILE: &str = "panic = \"abort\"\ncodegen-units = 1\npackage.\"*\".
 
 /// A temporary package of programs. Each must succeed and print a number.
 #[derive(Debug)]
-pub struct Programs<'a> {
+pub struct Programs<'a, T = Drawn> {
     /// The name of the package.
     pub name: &'a str,
     /// The folder for the package, and for the build that all such packages share.
@@ -29,25 +29,26 @@ pub struct Programs<'a> {
     /// The arguments of each program.
     pub arguments: &'a [&'a str],
     /// Returns the source text of a program.
-    pub source: fn(&[Drawn]) -> String,
+    pub source: fn(&[T]) -> String,
 }
 
-impl Programs<'_> {
+impl<T> Programs<'_, T> {
     /// Runs the programs for this many declarations, and returns the sum of the printed numbers.
     ///
     /// # Panics
     /// If a program does not compile, or fails.
-    pub fn run(&self, declarations: impl Iterator<Item = Drawn>, wanted: usize) -> usize {
+    pub fn run(&self, declarations: impl Iterator<Item = T>, wanted: usize) -> usize {
         let mut declarations = declarations.take(wanted).peekable();
         let cores = thread::available_parallelism().map_or(1, Into::into);
         let mut count = 0;
         let mut sum = 0;
         while declarations.peek().is_some() {
-            let batch: Vec<Drawn> = declarations.by_ref().take(2 * cores * IN_ONE).collect();
+            let batch: Vec<T> = declarations.by_ref().take(2 * cores * IN_ONE).collect();
             let programs = self.build(&batch, if wanted >= LONG_RUN { LONG_PROFILE } else { "" });
             thread::scope(|scope| {
+                let arguments = self.arguments;
                 let running: Vec<_> =
-                    programs.iter().map(|program| scope.spawn(|| run(program, self.arguments))).collect();
+                    programs.iter().map(|program| scope.spawn(move || run(program, arguments))).collect();
                 sum += running.into_iter().map(|it| it.join().expect("the program succeeds")).sum::<usize>();
             });
             count += batch.len();
@@ -58,7 +59,7 @@ impl Programs<'_> {
     }
 
     /// Writes and builds the package. Returns the paths of its programs.
-    fn build(&self, declarations: &[Drawn], profile: &str) -> Vec<PathBuf> {
+    fn build(&self, declarations: &[T], profile: &str) -> Vec<PathBuf> {
         let Self { name, dependencies, source, .. } = self;
         let folder = self.folder.join(name);
         let target = self.folder.join("downstream");

@@ -18,7 +18,7 @@ pub fn bytes_in_use() -> u64 {
 }
 
 /// The address space that the program itself, its stacks and the reserves of the allocators take.
-const RESERVED_BYTES: u64 = 256 << 20;
+const RESERVED_BYTES: u64 = 320 << 20;
 
 /// Returns the bytes that the process can allocate within its address limit (`ulimit -v`), if it has one and `/proc`
 /// exists.

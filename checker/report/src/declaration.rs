@@ -2,14 +2,18 @@
 
 mod decoding;
 pub(crate) mod derived;
+mod narrow;
 pub(crate) mod proof_file;
 pub(crate) mod refusal;
 mod statement;
 
 pub use decoding::{NotText, decode_text};
 pub use derived::{with_bound, with_rules, with_system, without_text};
+use narrow::NarrowReading;
+pub use narrow::on_32_bits;
 pub use proof_file::{lemma_parser, proof_path, proof_text, with_proof_bytes, with_proof_file, with_proof_text};
 pub use refusal::{DeclarationError, RefusedDeclaration, examine_text};
+use selvedge_spec::Spans;
 
 use crate::verdict::Exit;
 use selvedge_spec::export::Unexportable;
@@ -36,6 +40,8 @@ pub struct Declaration {
     positions: Arc<[(usize, usize)]>,
     /// The text of the proof file, which is empty if there is no such file; or the reason why it cannot be read.
     proof_text: Result<Arc<str>, String>,
+    /// Its reading where a `usize` has 32 bits, if that needs a check of its own.
+    narrow: Option<Arc<NarrowReading>>,
 }
 
 /// The effect of lints on reading a declaration.
@@ -118,21 +124,28 @@ impl Declaration {
         let [tokens] = <[_; 1]>::try_from(found).map_err(|all| not_one_declaration(path, text, all.len()))?;
 
         // A `.life` file need not become Rust. If it does, the macro reports names that collide.
-        let analysis = match lints {
+        let mut analysis = match lints {
             Lints::Refuse => examine(tokens, is_rust),
             Lints::Ignore => examine_without_lints(tokens, is_rust),
         };
-        match analysis.into_valid() {
-            Ok((system, spans)) => Ok(Self {
-                lowered: Arc::new(system.clone().with_messages()),
-                system: Arc::new(system),
-                path: path.to_owned(),
-                text: text.into(),
-                positions: spans.positions().into(),
-                proof_text: Ok("".into()),
-            }),
-            Err(invalid) => Err(RefusedDeclaration::of_analysis(path, text, &invalid, colour)),
-        }
+        let narrow = analysis.narrow.take().and_then(|narrow| narrow.into_valid().ok());
+        let of_system = |(system, spans): (System, Spans)| Self {
+            lowered: Arc::new(system.clone().with_messages()),
+            system: Arc::new(system),
+            path: path.to_owned(),
+            text: text.into(),
+            positions: spans.positions().into(),
+            proof_text: Ok("".into()),
+            narrow: None,
+        };
+        let wide = analysis
+            .into_valid()
+            .map(of_system)
+            .map_err(|invalid| RefusedDeclaration::of_analysis(path, text, &invalid, colour))?;
+        Ok(Self {
+            narrow: narrow.and_then(|narrow| NarrowReading::new(&wide, of_system(narrow))).map(Arc::new),
+            ..wide
+        })
     }
 
     /// The bound of this name, or the first declared one, with its index.

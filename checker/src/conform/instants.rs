@@ -161,7 +161,9 @@ impl<'a> Turns<'a> {
             Expr::Elements(over) => {
                 // Only a list has elements to bind. The path may also have no value here, or lead to a text.
                 let Ok(Some(Cow::Borrowed(Value::List(items)))) = scope.find(&over.list) else { return };
-                items.iter().for_each(|item| self.add(&scope.clone().with_element(item), &over.condition));
+                for (index, item) in items.iter().enumerate() {
+                    self.add(&scope.clone().with_element(index, item), &over.condition);
+                }
             }
             _ => {
                 if let Expr::Compare(_, left, right) = expr {

@@ -10,8 +10,8 @@
 use super::guard_trace::evaluation;
 use super::instants::{shape, steps};
 use super::vectors::VectorSet;
-use selvedge_core::interpret::deliveries;
 use selvedge_engine::__private::unbounded::example_steps;
+use selvedge_spec::interpret::deliveries;
 use selvedge_spec::interpret::{self, Input, RowChange, StepResult, World};
 use selvedge_spec::ir::{Bound, CommandId, Literal, System, Type};
 use std::collections::{BTreeSet, VecDeque};

@@ -169,8 +169,8 @@ impl<'a> Habits<'a> {
             // An end of the range of the type, any number in it, or a small number.
             6 => {
                 let IntRange { low, high } = range(system, ty);
-                let any = self.random.i64(low..=high);
-                let small = self.random.i64(0..200);
+                let any = self.random.i128(low..=high);
+                let small = self.random.i128(0..200);
                 [low, high, any, small, small].map(Value::Int).into()
             }
             // No candidate, so the caller takes one of the first values of the type.

@@ -118,7 +118,9 @@ fn equal(left: Expr, right: Expr) -> Expr {
 fn at_most(left: Expr, right: Expr) -> Expr {
     match left {
         _ if left == right => TRUE,
-        Expr::Literal(Literal::Int(low)) if low > i64::MIN => not(at_most(right, Expr::Literal(Literal::Int(low - 1)))),
+        Expr::Literal(Literal::Int(low)) if low > i128::MIN => {
+            not(at_most(right, Expr::Literal(Literal::Int(low - 1))))
+        }
         _ => Expr::Compare(Comparison::Le, Box::new(left), Box::new(right)),
     }
 }

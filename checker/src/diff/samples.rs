@@ -56,7 +56,7 @@ impl Sampler<'_> {
                 vec![sample(system, ty, &[]), Value::Timestamp(jiff::Timestamp::constant(0, 1))]
             }
             Type::Bool | Type::String | Type::Timestamp => vec![sample(system, ty, &[])],
-            Type::Int => vec![sample(system, ty, &[]), Value::Int(i64::MIN), Value::Int(i64::MAX)],
+            Type::Int => vec![sample(system, ty, &[]), Value::Int(i64::MIN.into()), Value::Int(i64::MAX.into())],
             Type::Json => {
                 // An optional field cannot be `null`.
                 let null = if optional { None } else { Some(Value::json(&json!(null))) };

@@ -38,6 +38,12 @@ fn are_alike_within(
         are_alike_within(&entered, (first_system, first_part), (second_system, second_part), likeness)
     };
     match (first_system.underlying_kind(first), second_system.underlying_kind(second)) {
+        _ if first_system.is_composite(first) != second_system.is_composite(second) => false,
+        _ if first_system.array(first).map(|(_, length)| length)
+            != second_system.array(second).map(|(_, length)| length) =>
+        {
+            false
+        }
         // A variant is sent by its name, so one that both enums have means the same in both.
         (Some(TypeKind::Enum(first_variants)), Some(TypeKind::Enum(second_variants))) => {
             let [first_names, second_names] = [first_variants, second_variants]

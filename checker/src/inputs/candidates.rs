@@ -21,7 +21,7 @@ const ABSENT: i64 = i64::MIN;
 /// Numbers, instants and strings. For other types every value is a candidate, or a single default.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CandidateValues {
-    numbers: BTreeSet<i64>,
+    numbers: BTreeSet<i128>,
     instants: BTreeSet<Timestamp>,
     texts: BTreeSet<Arc<str>>,
 }
@@ -65,7 +65,9 @@ impl CandidateValues {
         let mut wider = self.clone();
         for near in 1..=i64::from(count) {
             for number in self.numbers.iter().chain(&[0]) {
-                wider.numbers.extend([number.checked_sub(near), number.checked_add(near)].into_iter().flatten());
+                wider
+                    .numbers
+                    .extend([number.checked_sub(near.into()), number.checked_add(near.into())].into_iter().flatten());
             }
 
             let step = SignedDuration::from_nanos(near);
@@ -106,7 +108,7 @@ impl CandidateValues {
             Value::Bool(value) => vec![i64::from(*value)],
             Value::Variant(index) => vec![number(*index)],
             Value::Int(value) => {
-                let is_candidate_at = |by: i64| value.checked_add(by).is_some_and(|near| self.numbers.contains(&near));
+                let is_candidate_at = |by: i128| value.checked_add(by).is_some_and(|near| self.numbers.contains(&near));
                 let candidates_below = number(self.numbers.range(..value).count());
                 let [follows_one, equals_one, precedes_one] = [-1, 0, 1].map(|by| i64::from(is_candidate_at(by)));
                 vec![candidates_below, follows_one, equals_one, precedes_one]
@@ -176,11 +178,11 @@ mod tests {
     #[test]
     fn neighbours_stand_on_both_sides_and_texts_are_new() {
         let mut candidates = CandidateValues::default();
-        for value in [Value::Int(5), Value::Int(i64::MAX), Value::text("other 1")] {
+        for value in [Value::Int(5), Value::Int(i128::MAX), Value::text("other 1")] {
             candidates.add(&value);
         }
         let wider = candidates.with_neighbours(1);
-        assert_eq!(wider.numbers, [-1, 1, 4, 5, 6, i64::MAX - 1, i64::MAX].into());
+        assert_eq!(wider.numbers, [-1, 1, 4, 5, 6, i128::MAX - 1, i128::MAX].into());
         assert_eq!(wider.texts.len(), 2);
         assert_eq!(wider.instants.len(), 2);
     }

@@ -38,10 +38,18 @@ impl GuardReads {
         match value {
             ValueExpr::Number(number) => self.add_expr(number),
             ValueExpr::Record(_, fields) => fields.iter().for_each(|field| self.add_computation(field)),
-            ValueExpr::List(_, edits) => edits.iter().for_each(|(_, element)| match element {
-                ValueExpr::Path(path) => self.add_expr(&Expr::Path(path.clone())),
-                other => self.add_computation(other),
-            }),
+            ValueExpr::List(base, edits) => {
+                self.add_computation(base);
+                for (_, element) in edits {
+                    match element {
+                        ValueExpr::Path(path) => self.add_expr(&Expr::Path(path.clone())),
+                        other => self.add_computation(other),
+                    }
+                }
+            }
+            ValueExpr::If(_) | ValueExpr::Retained(_) => {
+                value.parts().into_iter().for_each(|part| self.add_computation(part));
+            }
             ValueExpr::Path(_) | ValueExpr::Literal(_) | ValueExpr::Absent => {}
         }
     }

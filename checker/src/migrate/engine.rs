@@ -51,7 +51,7 @@ pub(super) struct SearchExtent<'a> {
     /// The maximum number of worlds. The user's limits apply too.
     pub(super) worlds: Option<usize>,
     /// Numbers to try first as inputs in a *small* bound, which is one that nobody has declared.
-    pub(super) numbers: &'a [i64],
+    pub(super) numbers: &'a [i128],
 }
 
 /// The message of an error as a part of a sentence.

@@ -85,12 +85,12 @@ fn compare(path: &Path, comparison: Comparison, literal: Literal) -> Expr {
     Expr::Compare(comparison, Expr::Path(path.clone()).into(), Expr::Literal(literal).into())
 }
 
-fn between(path: &Path, low: i64, high: i64) -> Expr {
+fn between(path: &Path, low: i128, high: i128) -> Expr {
     let mut limits = Vec::new();
-    if low > i64::MIN {
+    if low != i64::MIN.into() {
         limits.push(compare(path, Comparison::Ge, Literal::Int(low)));
     }
-    if high < i64::MAX {
+    if high != i64::MAX.into() {
         limits.push(compare(path, Comparison::Le, Literal::Int(high)));
     }
     all(limits)

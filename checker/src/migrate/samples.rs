@@ -18,14 +18,14 @@ const MILLIS_PER_DAY: i64 = 86_400_000;
 /// Values to try, the most promising first.
 #[derive(Default)]
 pub(super) struct SampleValues {
-    numbers: Vec<i64>,
+    numbers: Vec<i128>,
     texts: Vec<Arc<str>>,
     instants: Vec<Timestamp>,
 }
 
 impl SampleValues {
     /// Collects the constants of guards and rules. `numbers` come before all others.
-    pub(super) fn new(versions: [&System; 2], numbers: &[i64]) -> Self {
+    pub(super) fn new(versions: [&System; 2], numbers: &[i128]) -> Self {
         let mut samples = Self { numbers: [numbers, &[1, 2]].concat(), ..Self::default() };
         if versions.iter().any(|system| system.reads_clock()) {
             let start = versions[0].clock_start.min(versions[1].clock_start);

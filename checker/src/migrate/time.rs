@@ -134,7 +134,7 @@ pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, version: CodeVers
     let timers = union.delays(choice).into_iter().filter(|timer| timer.version == version);
     let row_of_quantifier = Root::Bound(0);
     let conditions = timers.map(|UnionTimerDelay { command, due, delay, .. }| {
-        let margin = Expr::Literal(Literal::Int(delay - skew));
+        let margin = Expr::Literal(Literal::Int((delay - skew).into()));
         let latest = compute(Arithmetic::Add, of_row(&due.instant, &row_of_quantifier), margin);
         let is_in_time = compare(Comparison::Le, Expr::Time(Time::Now), latest);
         let body = implies(of_row(&due.condition, &row_of_quantifier), is_in_time);

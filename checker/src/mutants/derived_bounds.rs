@@ -48,7 +48,7 @@ pub(super) fn widened(system: &System, bound: &Bound) -> Option<Bound> {
 /// An identity other than this one.
 fn another_key(system: &System, key: &Literal) -> Option<Literal> {
     match key {
-        Literal::Int(value) => value.checked_add(1).map(Literal::Int),
+        Literal::Int(value) => i64::try_from(value + 1).ok().map(|next| Literal::Int(next.into())),
         Literal::Text(text) => Some(Literal::Text(format!("{text}-2"))),
         Literal::Newtype(id, base) => another_key(system, base).map(|base| made_up(system, *id, base)),
         // The first field that has another value distinguishes two records.

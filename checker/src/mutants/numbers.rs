@@ -10,6 +10,7 @@
 //! ```
 
 use super::Variation;
+use selvedge_spec::ir::BitOperation;
 use selvedge_spec::ir::build::{compute, not};
 use selvedge_spec::ir::{Arithmetic, Expr, Literal, Time};
 use selvedge_spec::print::duration;
@@ -49,6 +50,8 @@ fn wrong_arithmetic(operator: Arithmetic, left: &Expr, right: &Expr) -> Vec<Vari
         Rem => Div,
         Min => Max,
         Max => Min,
+        Arithmetic::Bits(BitOperation::And, width) => Arithmetic::Bits(BitOperation::Or, width),
+        Arithmetic::Bits(_, width) => Arithmetic::Bits(BitOperation::And, width),
     };
     let words = format!("{}:{}", operator.symbol(), replacement.symbol());
     let mut all = vec![Variation::new(words, compute(replacement, left.clone(), right.clone()))];

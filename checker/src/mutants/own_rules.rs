@@ -8,11 +8,11 @@
 
 use super::threads::for_each_mutant;
 use super::{FaultKind, Mutant, MutantResult, Survey, SurveyWatch, mutants_of};
-use selvedge_core::ir::{LoweredSystem, System};
 use selvedge_engine::__private::check::RefutationPlan;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::declaration::with_system;
+use selvedge_spec::ir::{LoweredSystem, System};
 use serde::Serialize;
 
 /// The killed mutants that change the declaration, by whether a declared rule objects to them.

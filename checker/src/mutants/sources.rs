@@ -5,6 +5,7 @@
 
 use super::numbers::wrong_numbers;
 use super::{OutcomeRef, Variation};
+use selvedge_spec::ir::Conditional;
 use selvedge_spec::ir::{
     Command, Entity, Expr, Field, FieldId, Limit, ListEdit, Literal, Path, Payload, Root, Slot, Step, System, Type,
     TypeId, TypeKind, ValueExpr, made_up,
@@ -38,6 +39,7 @@ pub(super) fn wrong_values(
         (ValueExpr::List(list, edits), Type::List(element) | Type::Set(element)) => {
             return wrong_edits(system, outcome_ref, list, edits, element);
         }
+        (ValueExpr::If(choice), _) => return wrong_branches(system, outcome_ref, choice, target),
         (ValueExpr::Number(number), _) => {
             let as_value = |number| ValueExpr::Number(Box::new(number));
             wrong_numbers(number).into_iter().map(|wrong| wrong.map(as_value)).collect()
@@ -45,6 +47,25 @@ pub(super) fn wrong_values(
         _ => other_sources(system, outcome_ref, source, target),
     };
     replacements.into_iter().map(|Variation { words, value }| Variation::new(format!("={words}"), value)).collect()
+}
+
+/// The conditional values in which the branches are exchanged, or one of them is wrong.
+fn wrong_branches(
+    system: &System,
+    outcome_ref: &OutcomeRef<'_>,
+    choice: &Conditional,
+    target: &Destination<'_>,
+) -> Vec<Variation<ValueExpr>> {
+    let with = |[then, otherwise]: [ValueExpr; 2]| ValueExpr::choice(choice.condition().clone(), then, otherwise);
+    let mut all = vec![Variation::new(".branches-exchanged", with([choice.otherwise.clone(), choice.then.clone()]))];
+    for (index, name) in ["then", "else"].into_iter().enumerate() {
+        for Variation { words, value } in wrong_values(system, outcome_ref, choice.branches()[index], target) {
+            let mut branches = choice.branches().map(ValueExpr::clone);
+            branches[index] = value;
+            all.push(Variation::new(format!(".{name}{words}"), with(branches)));
+        }
+    }
+    all
 }
 
 /// The records in which one of the `parts` is wrong.

@@ -97,6 +97,9 @@ fn no_command_refuses_a_declaration_unless_the_manual_says_so() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 
     for (commands, _) in allowed {
-        assert!(commands.iter().all(|command| command.starts_with("export ")), "only an export may refuse");
+        // A migration needs the SQL tables of both versions.
+        let has_no_tables = commands.iter().any(|command| command == "export sql");
+        let may_refuse = |command: &String| command.starts_with("export ") || (command == "migrate" && has_no_tables);
+        assert!(commands.iter().all(may_refuse), "only an export may refuse");
     }
 }

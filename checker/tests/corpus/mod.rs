@@ -135,21 +135,25 @@ fn a_rank_is_found_although_many_questions_are_hard() {
 
 #[test]
 #[ignore = "slow: tries every method on each design"]
-fn a_right_design_without_a_proof_passes_with_the_edit_or_the_options_that_it_is_told() {
+fn a_right_design_without_a_proof_passes_with_the_proposed_edit_or_options() {
     need!(Z3);
     let options = Options { threads: Some(1), ..Options::default() };
+    let with_edits = ["boot_image_loader", "ring_election", "shareholder_meetings", "vm_quota"];
     for name in UNDECIDED_RIGHT {
         let report = planned(&decided_text("right", name, &[]).expect("it is there"), &options);
-        if assert_passes_after_edits(&report, &options) {
-            continue;
-        }
         let advice = shown(&report);
-        let rules = proposed_rules(&advice);
-        if rules.is_empty() {
-            // Only the author can tell whether an unreached transition is meant.
-            assert!(advice.contains("#[allow(every_outcome_reached"), "{name} is told no way to pass:\n{advice}");
+        let is_edited = assert_passes_after_edits(&report, &options);
+        assert_eq!(is_edited, with_edits.contains(name), "{name}:\n{advice}");
+        if is_edited {
             continue;
         }
+        if *name == "gif_lzw_codes" {
+            // Only the author can tell whether an unreached transition is meant.
+            assert!(advice.contains("#[allow(every_outcome_reached"), "{advice}");
+            continue;
+        }
+        let rules = proposed_rules(&advice);
+        assert!(!rules.is_empty(), "no way to pass is proposed for {name}:\n{advice}");
         let again = CheckPlan::new().only_rules(&rules).check_interpreted(&report.declaration, &options);
         assert_eq!(again.expect("the rules exist").verdict, Verdict::Holds, "{name}:\n{advice}");
     }

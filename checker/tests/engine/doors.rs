@@ -66,7 +66,7 @@ impl Taken<'_> {
     }
 
     pub(crate) fn width(&mut self, width: i64) -> Bent {
-        self.row(|row| row.fields[WIDTH] = Some(Value::Int(width)))
+        self.row(|row| row.fields[WIDTH] = Some(Value::Int(width.into())))
     }
 
     pub(crate) fn opened_by(&mut self, who: Option<&str>) -> Bent {
@@ -122,7 +122,7 @@ impl Taken<'_> {
     /// Changes this value of the event's payload to another number.
     pub(crate) fn carry(&mut self, index: usize, number: i64) -> Bent {
         let (_, values) = self.reply.event.as_mut().expect("an event");
-        values[index] = Some(Value::Int(number));
+        values[index] = Some(Value::Int(number.into()));
         Ok(())
     }
 
@@ -140,7 +140,7 @@ impl Taken<'_> {
     /// Makes the error name this door.
     pub(crate) fn complain_of(&mut self, number: i64) -> Bent {
         let (_, values) = self.reply.error.as_mut().expect("an error");
-        values[0] = Some(Value::Int(number));
+        values[0] = Some(Value::Int(number.into()));
         Ok(())
     }
 

@@ -34,6 +34,7 @@ fn served(drawn: &Drawn) -> String {
     let code = crate::expand::expand(
         &analysis.system.expect("it is valid"),
         &analysis.spans,
+        None,
         &crate::expand::Runtime {
             path: quote::quote!(selvedge),
             greatest_feature: Some(crate::expand::Feature::Store),

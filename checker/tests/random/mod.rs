@@ -12,6 +12,7 @@ mod planted;
 pub(crate) mod programs;
 mod queried;
 mod records;
+mod rust;
 mod typed;
 
 use crate::engine::support::check_narrowly;

@@ -68,7 +68,10 @@ fn a_test_gets_what_it_requires_and_nothing_that_it_leaves_out() {
 /// Returns true for an error that an unlucky choice of valid pieces causes. Any other is a fault of the generator, and
 /// could keep one of its alternatives out of all tests.
 fn is_chance(code: Code) -> bool {
-    matches!(code, Code::OutcomeShadowed | Code::RowMayBeAbsent | Code::BadBound | Code::UnreachableState)
+    matches!(
+        code,
+        Code::OutcomeShadowed | Code::RowMayBeAbsent | Code::BadBound | Code::UnreachableState | Code::BadTrigger
+    )
 }
 
 fn pairs<'a>(all: impl Iterator<Item = &'a Construct> + Clone) -> impl Iterator<Item = (Construct, Construct)> {

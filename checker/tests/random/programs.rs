@@ -5,7 +5,7 @@ use selvedge_tests::generator::Drawn;
 use std::path::Path;
 
 /// A package of programs in the temporary folder of the tests.
-pub(crate) fn programs(name: &str, source: fn(&[Drawn]) -> String) -> Programs<'_> {
+pub(crate) fn programs<T>(name: &str, source: fn(&[T]) -> String) -> Programs<'_, T> {
     Programs { name, folder: Path::new(env!("CARGO_TARGET_TMPDIR")), dependencies: "", arguments: &[], source }
 }
 

@@ -90,6 +90,7 @@ fn the_page_names_code_and_pairs_that_exist() {
                 "spec/core/src",
                 "checker",
                 "checker/src",
+                "checker/report/src",
                 "checker/smt/src",
                 "checker/trace/src",
                 "checker/systems/src",

@@ -38,8 +38,10 @@ fn each_month_adds_28_to_31_days_up_to_the_ends_of_the_calendar() {
     let system = declared(&expanded("make()")).lowered;
     let world = World::empty(&system);
     let int = |number| Box::new(Expr::Literal(Literal::Int(number)));
-    let months = |anchor, count| {
-        Scope::world(&system, &world).number(&Expr::Time(Time::Months(int(anchor), int(count)))).expect("an instant")
+    let months = |anchor: i64, count| {
+        Scope::world(&system, &world)
+            .number(&Expr::Time(Time::Months(int(i128::from(anchor)), int(count))))
+            .expect("an instant")
     };
     let [first, last] = [i128::MIN, i128::MAX].map(|end| Value::instant(end).millis().expect("an instant"));
 

@@ -183,6 +183,21 @@ fn no_bound_contradicts_an_induction_over_keys_and_messages() {
     assert!(counts.contains_key("proofs by induction"), "{counts:?}");
 }
 
+#[test]
+#[ignore = "slow: needs Z3"]
+fn no_bound_contradicts_a_proof_over_the_forms_of_rust() {
+    need!(Z3);
+    let mut counts = BTreeMap::new();
+
+    let sets: [&[Construct]; 3] = [&[Construct::RustExpressions], &[Construct::Composites], &[Construct::ListOrder]];
+    for drawn in Generator::all().declarations_with_each(&sets).take(scaled(9)) {
+        prove_and_compare(&drawn, true, false, &mut counts);
+    }
+
+    println!("compared forms of Rust: {}", summary(&counts));
+    assert!(counts["proofs that a whole bound confirms"] > 0, "{counts:?}");
+}
+
 /// Compares a report with those of every engine in every bound.
 fn compare_with_bounds(
     report: &Report,

@@ -53,6 +53,7 @@ fn random_declarations() {
     let generator = Generator::all()
         .without(Reads, "the exports refuse it")
         .without(CommandsInFlight, "the exports refuse them")
+        .without(Construct::Until, "the exported runs go on after it")
         .without(Messages, "the other checkers stop at a message beyond the bound");
 
     let wanted = scaled(2);

@@ -76,7 +76,10 @@ impl Module {
         };
 
         let Self { items, unreserved, .. } = self;
-        let aliases = expand_aliases(scope);
+        let aliases = TokenStream::from_iter([
+            expand_aliases(scope),
+            super::commands::machine::rust_calls::expand_wrappers(scope),
+        ]);
         let integers = scope.expand_integer_import();
         let derive_macros = scope.expand_derive_imports();
         quote! {
@@ -152,7 +155,7 @@ impl Module {
     /// Lists what other crates see of a sealed machine: itself, its states, and what is marked `pub`.
     fn shown_names(&self, machine: &Entity, scope: &Scope<'_>) -> Vec<Ident> {
         let system = scope.system;
-        let types = system.types.iter().filter(|def| def.is_public);
+        let types = system.named_types().map(|(_, def)| def).filter(|def| def.is_public);
         let errors = system.errors.iter().filter(|error| error.is_public);
 
         let mut names = vec![scope.ident(&machine.name), scope.any_type(machine), scope.state_enum(machine)];

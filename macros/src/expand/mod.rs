@@ -41,8 +41,23 @@ use selvedge_spec::ir::{EntityId, System};
 use states::{any_state, carried, loading, may_become, row, state_types, typed_row};
 use types::payloads;
 
-/// Expands a declaration without errors.
-pub(crate) fn expand(system: &System, spans: &Spans, runtime: &Runtime) -> TokenStream {
+/// Expands a declaration without errors. `narrow` is its reading where a `usize` has 32 bits.
+pub(crate) fn expand(
+    system: &System,
+    spans: &Spans,
+    narrow: Option<(&System, &Spans)>,
+    runtime: &Runtime,
+) -> TokenStream {
+    let wide = expand_system(system, spans, runtime);
+    match narrow.map(|(system, spans)| expand_system(system, spans, runtime)) {
+        Some(narrow) if narrow.to_string() != wide.to_string() => {
+            quote!(::core::cfg_select! { target_pointer_width = "64" => { #wide } _ => { #narrow } })
+        }
+        _ => wide,
+    }
+}
+
+fn expand_system(system: &System, spans: &Spans, runtime: &Runtime) -> TokenStream {
     let system = &*system.service();
     let scope = Scope::new(system, spans, runtime);
     if let Some(error) = scope.missing_feature() {
@@ -55,7 +70,7 @@ pub(crate) fn expand(system: &System, spans: &Spans, runtime: &Runtime) -> Token
     let effects = single_row.map(|command| effects::expand_effects(command, &scope));
     let entities = (0..system.entities.len()).map(|index| expand_entity(EntityId(index), &scope));
     let dispatching = if scope.has(Feature::Store) { expand_dispatching(&scope) } else { TokenStream::new() };
-    let range_tests = types::narrowed::expand_range_tests(&scope);
+
     let transition_error = machine::results::expand_error_enum(&scope);
     let (target_names, target_enums): (Vec<_>, Vec<_>) =
         machine::targets::expand_target_enums(&scope).into_iter().unzip();
@@ -65,7 +80,6 @@ pub(crate) fn expand(system: &System, spans: &Spans, runtime: &Runtime) -> Token
         #(#effects)*
         #(#entities)*
         #dispatching
-        #range_tests
         #transition_error
         #(#target_enums)*
     };

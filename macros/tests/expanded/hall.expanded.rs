@@ -114,18 +114,20 @@ impl HallStore {
         };
         match row.state {
             GuestState::Waiting => {
-                if ::selvedge::__private::total(
-                    totals,
-                    0usize,
-                    || ::selvedge::__private::sum(
-                        &self.rows_guest,
-                        |row0| {
-                            ::core::matches!(row0.state, GuestState::Seated)
-                                && row0.table == row.table
-                        },
-                        |row0| row0.party.0,
+                if ::core::primitive::i128::from(
+                    ::selvedge::__private::total(
+                        totals,
+                        0usize,
+                        || ::selvedge::__private::sum(
+                            &self.rows_guest,
+                            |row0| {
+                                ::core::matches!(row0.state, GuestState::Seated)
+                                    && row0.table == row.table
+                            },
+                            |row0| row0.party.0,
+                        ),
                     ),
-                ) > 1
+                ) > 1i128
                     || (row.wish.is_some()
                         && row.wish.as_ref().is_some_and(|left| *left == Wish::Quiet)
                         && !(::selvedge::__private::unique(
@@ -136,17 +138,19 @@ impl HallStore {
                             },
                             |row0| &row0.table,
                         )))
-                    || ::selvedge::__private::total(
-                        totals,
-                        1usize,
-                        || ::selvedge::__private::count(
-                            &self.rows_guest,
-                            |row0| {
-                                ::core::matches!(row0.state, GuestState::Waiting)
-                                    && row0.guest != row.guest
-                            },
+                    || ::core::primitive::i128::from(
+                        ::selvedge::__private::total(
+                            totals,
+                            1usize,
+                            || ::selvedge::__private::count(
+                                &self.rows_guest,
+                                |row0| {
+                                    ::core::matches!(row0.state, GuestState::Waiting)
+                                        && row0.guest != row.guest
+                                },
+                            ),
                         ),
-                    ) > 1
+                    ) > 1i128
                 {
                     Reply::rejected(
                         Outcome::SitOccupied,

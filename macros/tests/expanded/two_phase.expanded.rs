@@ -13,11 +13,13 @@ impl TwoPhaseStore {
             .rows_participant
             .get(&input.participant) else {
             return {
-                if ::selvedge::__private::total(
-                    totals,
-                    0usize,
-                    || ::selvedge::__private::count(&self.rows_transaction, |_| true),
-                ) != 0
+                if ::core::primitive::i128::from(
+                    ::selvedge::__private::total(
+                        totals,
+                        0usize,
+                        || ::selvedge::__private::count(&self.rows_transaction, |_| true),
+                    ),
+                ) != 0i128
                 {
                     Reply::rejected(
                         Outcome::EnlistTooLate,
@@ -50,11 +52,13 @@ impl TwoPhaseStore {
             | ParticipantState::Prepared
             | ParticipantState::Applied
             | ParticipantState::RolledBack => {
-                if ::selvedge::__private::total(
-                    totals,
-                    0usize,
-                    || ::selvedge::__private::count(&self.rows_transaction, |_| true),
-                ) != 0
+                if ::core::primitive::i128::from(
+                    ::selvedge::__private::total(
+                        totals,
+                        0usize,
+                        || ::selvedge::__private::count(&self.rows_transaction, |_| true),
+                    ),
+                ) != 0i128
                 {
                     Reply::rejected(
                         Outcome::EnlistTooLate,
@@ -80,11 +84,13 @@ impl TwoPhaseStore {
             .rows_transaction
             .get(&input.transaction) else {
             return {
-                if ::selvedge::__private::total(
-                    totals,
-                    0usize,
-                    || ::selvedge::__private::count(&self.rows_participant, |_| true),
-                ) == input.participants
+                if ::core::primitive::i128::from(
+                    ::selvedge::__private::total(
+                        totals,
+                        0usize,
+                        || ::selvedge::__private::count(&self.rows_participant, |_| true),
+                    ),
+                ) == ::core::primitive::i128::from(input.participants)
                 {
                     let key_new = ::core::clone::Clone::clone(&input.transaction);
                     self.rows_transaction

@@ -19,8 +19,35 @@ pub fn first<T>(list: impl IntoIterator<Item = T>, test: impl Fn(T) -> bool) -> 
 }
 
 /// Adds up a value of the elements that satisfy the test. Only the result saturates.
-pub fn sum<T: Copy>(list: impl IntoIterator<Item = T>, test: impl Fn(T) -> bool, value: impl Fn(T) -> i64) -> i64 {
-    super::integer(list.into_iter().filter(|item| test(*item)).map(|item| i128::from(value(item))).sum())
+pub fn sum<T: Copy, N: Into<i128>>(
+    list: impl IntoIterator<Item = T>,
+    test: impl Fn(T) -> bool,
+    value: impl Fn(T) -> N,
+) -> i64 {
+    super::integer(list.into_iter().filter(|item| test(*item)).map(|item| value(item).into()).sum())
+}
+
+/// Returns a value of the one element that satisfies the test; 0 if there is none.
+pub fn item<T: Copy, N: Into<i128>>(
+    list: impl IntoIterator<Item = T>,
+    test: impl Fn(T) -> bool,
+    value: impl Fn(T) -> N,
+) -> i128 {
+    list.into_iter().find(|item| test(*item)).map_or(0, |item| value(item).into())
+}
+
+/// Copies the elements that satisfy a test of their index and their value.
+pub fn retained<'a, T: Clone + 'a, L: FromIterator<T>>(list: &'a L, test: impl Fn(usize, &T) -> bool) -> L
+where
+    &'a L: IntoIterator<Item = &'a T>,
+{
+    list.into_iter().enumerate().filter(|(index, item)| test(*index, item)).map(|(_, item)| item.clone()).collect()
+}
+
+/// Widens an index for a computation.
+#[must_use]
+pub const fn position(index: usize) -> i128 {
+    index as i128
 }
 
 /// Appends an element to a list, or inserts it into a set.

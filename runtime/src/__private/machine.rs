@@ -41,29 +41,6 @@ pub fn events<E, const N: usize>(events: [Option<E>; N]) -> Events<E, N> {
     events.into_iter().flatten()
 }
 
-/// Returns true for a `u64` that a declaration can compute with.
-#[must_use]
-#[inline]
-pub const fn u64_fits(number: u64) -> bool {
-    number <= i64::MAX.cast_unsigned()
-}
-
-/// Returns true for a `usize` that a declaration can compute with.
-#[must_use]
-#[inline]
-pub const fn usize_fits(number: usize) -> bool {
-    number <= u32::MAX as usize
-}
-
-/// Checks the arguments of a constructor, which cannot return an error.
-///
-/// # Panics
-/// If one does not fit.
-#[inline]
-pub const fn assert_fits(fits: bool) {
-    assert!(fits, "in a machine, a `u64` is at most `i64::MAX`, and a `usize` at most `u32::MAX`");
-}
-
 /// Returns the earliest deadline with its index. Of equal ones, that is the first.
 #[must_use]
 pub fn earliest<const N: usize>(deadlines: [Option<Timestamp>; N]) -> Option<(Timestamp, usize)> {

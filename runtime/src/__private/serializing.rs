@@ -1,11 +1,12 @@
 //! What generated code uses of the feature `serde`.
 
+pub use crate::wire::arrays::{AsItself, AsList, encoded};
 pub use crate::wire::canonical_reader::{NotCanonical, Reader};
 pub use crate::wire::doc::Doc;
 pub use crate::wire::fields::{Fields, unknown_name};
 pub use crate::wire::forms::{
-    FieldSource, Record, TaggedEnum, VariantData, decode_tagged_enum, decode_unit_enum, read_tagged_enum,
-    read_unit_enum,
+    FieldSource, NoData, Record, TaggedEnum, VariantData, decode_declared_enum, decode_tagged_enum, decode_unit_enum,
+    read_tagged_enum, read_unit_enum,
 };
 pub use crate::wire::shape::deserialize;
 pub use crate::wire::shape::{Shape, Shapes};

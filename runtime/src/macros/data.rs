@@ -2,14 +2,18 @@
 
 /// Implements a struct's wire form, a map of its fields in declared order, and `Eq`.
 ///
-/// Each field is given as `required` or `optional`, its name, its key and the type of its value. With `satisfies state`,
+/// Each field is given as `required` or `optional`, its name, its key and the type of its value, and its encoding if it
+/// contains an array. With `satisfies state`,
 /// decoding also checks the facts that the declaration proves for the state. A row with rules ends with its `ensure_rules`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __selvedge_record {
     (@is_present required $value:expr) => { true };
     (@is_present optional $value:expr) => { $value.is_some() };
-    ($name:ident $(satisfies $state:ident)? { $($method:ident $field:ident $key:literal $ty:ty,)* } $($rules:tt)*) => {
+    (@encoded $method:ident $value:expr) => { &$value };
+    (@encoded required $value:expr, $encoding:ty) => { &$crate::__private::encoded::<$encoding, _>(&$value) };
+    (@encoded optional $value:expr, $encoding:ty) => { &$value.as_ref().map($crate::__private::encoded::<$encoding, _>) };
+    ($name:ident $(satisfies $state:ident)? { $($method:ident $field:ident $key:literal $ty:ty $(as $encoding:ty)?,)* } $($rules:tt)*) => {
         #[automatically_derived]
         impl ::core::cmp::Eq for $name {}
 
@@ -21,7 +25,7 @@ macro_rules! __selvedge_record {
             ) -> ::core::result::Result<Encoder::Ok, Encoder::Error> {
                 let present = [$($crate::__selvedge_record!(@is_present $method self.$field)),*];
                 let mut fields = $crate::__private::begin_struct(serializer, ::core::stringify!($name), &present)?;
-                $(fields.$method($key, &self.$field)?;)*
+                $(fields.$method($key, $crate::__selvedge_record!(@encoded $method self.$field $(, $encoding)?))?;)*
                 fields.end()
             }
         }

@@ -24,8 +24,8 @@ pub fn count<R>(rows: &Rows<R>, test: impl Fn(&R) -> bool) -> i64 {
 /// Adds up a value of the rows that satisfy the test. The sum saturates at the limits of `i64`; intermediate results do
 /// not.
 #[allow(clippy::missing_panics_doc, reason = "a clamped number fits")]
-pub fn sum<R>(rows: &Rows<R>, test: impl Fn(&R) -> bool, value: impl Fn(&R) -> i64) -> i64 {
-    let values = rows.values().filter(|row| test(row)).map(|row| i128::from(value(row)));
+pub fn sum<R, N: Into<i128>>(rows: &Rows<R>, test: impl Fn(&R) -> bool, value: impl Fn(&R) -> N) -> i64 {
+    let values = rows.values().filter(|row| test(row)).map(|row| value(row).into());
     let sum = values.sum::<i128>().clamp(i64::MIN.into(), i64::MAX.into());
     i64::try_from(sum).expect("clamped")
 }

@@ -162,7 +162,7 @@ impl PendingReads {
             Term::Input(path) => part(&self.input, path).into_iter().collect(),
             Term::Row(read, path) => self.rows[read].as_ref()?.iter().filter_map(|row| part(row, path)).collect(),
             Term::Bool(value) => vec![value.into()],
-            Term::Int(value) => vec![value.into()],
+            Term::Int(value) => Vec::from_iter(serde_json::Number::from_i128(value).map(Value::Number)),
             Term::Text(value) => vec![value.into()],
             Term::Computed(..) => self.numbers(term)?.into_iter().map(|number| integer(number).into()).collect(),
             Term::Record(fields) => self.records(fields)?,
@@ -194,8 +194,11 @@ impl PendingReads {
 
     #[inline]
     pub(super) fn numbers(&self, term: &Term) -> Option<Vec<i128>> {
+        if let Term::Int(number) = *term {
+            return Some(vec![number]);
+        }
         let Term::Computed(operation, left, right) = *term else {
-            return Some(self.values(term)?.iter().filter_map(Value::as_i64).map(i128::from).collect());
+            return Some(self.values(term)?.iter().filter_map(|value| value.as_number()?.as_i128()).collect());
         };
         let operation = Arithmetic::from_symbol(operation).expect("the macro writes the symbol of an operation");
         let (left, right) = (self.numbers(left)?, self.numbers(right)?);

@@ -238,7 +238,7 @@ pub enum Term {
     /// A Boolean constant.
     Bool(bool),
     /// An integer constant.
-    Int(i64),
+    Int(i128),
     /// A constant that is a string on the wire.
     Text(&'static str),
     /// An operation of the language on two integers: `+`, `-`, `*`, `/`, `%`, `min` or `max`.

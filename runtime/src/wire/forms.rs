@@ -128,6 +128,32 @@ pub fn decode_tagged_enum<T: TaggedEnum>(doc: Doc) -> Result<T, WireError> {
     T::from_variant(index, data).map_err(|error| error.under(&key))
 }
 
+/// The data of a variant that has none. Such a variant is written as its name alone.
+#[derive(Debug)]
+pub enum NoData {}
+
+impl Decode for NoData {
+    fn decode(_: Doc) -> Result<Self, WireError> {
+        Err(WireError::new("this variant has no data: write its name alone"))
+    }
+
+    fn shape() -> Shape {
+        Shape::NoData
+    }
+}
+
+/// Decodes a declared enum. `without_data` gives the variant with an index, if it has no data.
+///
+/// # Errors
+/// If the document is neither the name of such a variant, nor a map from the name of another to its data.
+pub fn decode_declared_enum<T: TaggedEnum>(doc: Doc, without_data: fn(usize) -> Option<T>) -> Result<T, WireError> {
+    let Doc::Text(name) = doc else { return decode_tagged_enum(doc) };
+    let Some(index) = T::NAMES.iter().position(|known| *known == name) else {
+        return Err(WireError::new(unknown_name("name", &name, T::NAMES)));
+    };
+    without_data(index).ok_or_else(|| WireError::new(format!("`{name}` lacks its data")))
+}
+
 /// Reads an enum with data from canonical text.
 ///
 /// # Errors

@@ -3,13 +3,14 @@
 use super::{Decode, Doc, NotCanonical, Reader, Shape, WireError};
 use crate::__private::Integer;
 use crate::OutOfRange;
+use alloc::format;
 
 macro_rules! integers {
-    ($($ty:ident $shape:ident up to $high:expr,)*) => {$(
+    ($($ty:ident $shape:ident,)*) => {$(
         impl Decode for $ty {
             fn decode(doc: Doc) -> Result<Self, WireError> {
                 let number = i64::decode(doc)?;
-                match OutOfRange::check(stringify!($ty), number, Self::MIN.to_int(), $high.to_int()) {
+                match OutOfRange::check(stringify!($ty), number, Self::MIN.to_int(), Self::MAX.to_int()) {
                     None => Ok(Self::from_int(number)),
                     Some(error) => Err(error.into()),
                 }
@@ -17,7 +18,7 @@ macro_rules! integers {
 
             fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
                 let number = from.int()?;
-                let range = Self::MIN.to_int()..=$high.to_int();
+                let range = Self::MIN.to_int()..=Self::MAX.to_int();
                 if range.contains(&number) { Ok(Self::from_int(number)) } else { Err(NotCanonical) }
             }
 
@@ -28,10 +29,29 @@ macro_rules! integers {
     )*};
 }
 
-integers! {
-    u8 U8 up to u8::MAX, u16 U16 up to u16::MAX, u32 U32 up to u32::MAX, u64 U64 up to i64::MAX.cast_unsigned(),
-    i8 I8 up to i8::MAX, i16 I16 up to i16::MAX, i32 I32 up to i32::MAX,
+integers! { u8 U8, u16 U16, u32 U32, i8 I8, i16 I16, i32 I32, }
+
+macro_rules! wide_integers {
+    ($($ty:ident)*) => {$(
+        #[allow(clippy::unnecessary_fallible_conversions, reason = "one text serves all widths")]
+        impl Decode for $ty {
+            fn decode(doc: Doc) -> Result<Self, WireError> {
+                let number = if let Doc::Unsigned(number) = doc { number.into() } else { i128::from(i64::decode(doc)?) };
+                Self::try_from(number).map_err(|_| WireError::new(format!("expected a `{}` from 0 to {}, found {number}", stringify!($ty), Self::MAX)))
+            }
+
+            fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
+                Self::try_from(from.int()?).map_err(|_| NotCanonical)
+            }
+
+            fn shape() -> Shape {
+                Shape::U64
+            }
+        }
+    )*};
 }
 
+wide_integers! { u64 }
+
 #[cfg(not(target_pointer_width = "16"))]
-integers! { usize U64 up to u32::MAX, }
+wide_integers! { usize }

@@ -14,6 +14,7 @@
 //! # Ok::<(), WireError>(())
 //! ```
 
+pub(crate) mod arrays;
 mod base;
 pub(crate) mod canonical_reader;
 pub(crate) mod doc;

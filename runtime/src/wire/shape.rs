@@ -51,7 +51,9 @@ pub enum Shape {
     List(fn() -> Shape),
     /// A map with these keys.
     Record(&'static [&'static str], Shapes),
-    /// An enum with these newtype variants.
+    /// The data of a unit variant.
+    NoData,
+    /// An enum with these variants.
     Variant(&'static [&'static str], Shapes),
 }
 
@@ -131,7 +133,7 @@ impl<'de> DeserializeSeed<'de> for Expected<'_> {
             Shape::I16 => deserializer.deserialize_i16(self),
             Shape::I32 => deserializer.deserialize_i32(self),
             Shape::I64 => deserializer.deserialize_i64(self),
-            Shape::Unknown => Doc::deserialize(deserializer),
+            Shape::Unknown | Shape::NoData => Doc::deserialize(deserializer),
             _ if self.is_self_describing => deserializer.deserialize_any(self),
             Shape::Json => deserializer.deserialize_byte_buf(self),
             Shape::Text => deserializer.deserialize_string(self),
@@ -156,7 +158,7 @@ impl<'de> Visitor<'de> for Expected<'_> {
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let kind = match self.shape {
-            Shape::Unknown | Shape::Json => "a JSON value",
+            Shape::Unknown | Shape::Json | Shape::NoData => "a JSON value",
             Shape::Bool => "`true` or `false`",
             Shape::U8 | Shape::U16 | Shape::U32 | Shape::U64 | Shape::I8 | Shape::I16 | Shape::I32 | Shape::I64 => {
                 "an integer"
@@ -219,6 +221,9 @@ impl<'de> Visitor<'de> for Expected<'_> {
         let Shape::Variant(names, _) = self.shape else { return DocVisitor.visit_enum(access) };
 
         let (name, variant) = access.variant_seed(VariantName(names))?;
+        if matches!(self.member(&name).shape, Shape::NoData) {
+            return variant.unit_variant().map(|()| Doc::Text(name));
+        }
         let data = variant.newtype_variant_seed(self.member(&name))?;
         Ok(Doc::Map(vec![(name, data)]))
     }

@@ -39,7 +39,12 @@ fn reads_elements(outcome: &Outcome) -> bool {
     let reads = |value: &ValueExpr| match value {
         ValueExpr::Number(number) => number.reads_elements(),
         ValueExpr::Path(path) => path.root.computed_key().is_some_and(Expr::reads_elements),
-        ValueExpr::Literal(_) | ValueExpr::Record(..) | ValueExpr::Absent | ValueExpr::List(..) => false,
+        ValueExpr::Literal(_)
+        | ValueExpr::Record(..)
+        | ValueExpr::Absent
+        | ValueExpr::List(..)
+        | ValueExpr::If(_)
+        | ValueExpr::Retained(_) => false,
     };
     selects || outcome.guard.iter().any(Expr::reads_elements) || outcome.sources().any(|it| has_part(it, &reads))
 }

@@ -116,6 +116,12 @@ fn is_like_first_row(system: &System, first: &FirstRow, fields: &BTreeSet<FieldI
 fn has_value(system: &System, path: &Path, field: &Field, value: &ValueExpr) -> Vec<Expr> {
     let mut parts = match value {
         ValueExpr::Absent => return vec![Expr::Is(path.clone(), false)],
+        ValueExpr::If(_) => {
+            let cases =
+                value.alternatives().into_iter().map(|value| joined(has_value(system, path, field, value), all));
+            return vec![joined(cases.collect(), any)];
+        }
+        ValueExpr::Retained(_) => Vec::new(),
         ValueExpr::Literal(literal) => has_constant(system, path, field, literal),
         ValueExpr::Record(_, values) => has_fields(system, path, field, values),
         ValueExpr::List(_, edits) => has_elements(path, edits),
@@ -167,7 +173,7 @@ fn has_fields(system: &System, path: &Path, record: &Field, values: &[ValueExpr]
 fn has_elements(list: &Path, edits: &[(ListEdit, ValueExpr)]) -> Vec<Expr> {
     let mut parts = Vec::new();
     if edits.iter().all(|(edit, _)| *edit == ListEdit::Append) {
-        let length = Literal::Int(edits.len().try_into().unwrap_or(i64::MAX));
+        let length = Literal::Int(edits.len() as i128);
         parts.push(compare(Comparison::Eq, Elements::length(list.clone()).into(), Expr::Literal(length)));
     }
     if edits.iter().any(|(edit, _)| *edit == ListEdit::Remove) {

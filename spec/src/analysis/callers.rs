@@ -155,7 +155,7 @@ impl Sources {
         match value {
             ValueExpr::Path(path) => self.of_path(path),
             ValueExpr::Number(number) => self.of_expr(number),
-            ValueExpr::Record(..) | ValueExpr::List(..) => {
+            ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Retained(_) | ValueExpr::If(_) => {
                 value.parts().into_iter().flat_map(|part| self.of_value(part)).collect()
             }
             ValueExpr::Literal(_) | ValueExpr::Absent => Vec::new(),

@@ -113,7 +113,8 @@ impl IsolationCheck<'_> {
     /// Returns true if a value of this type can contain a tenant that was not read.
     fn invents(&self, value: &ValueExpr, ty: &Type) -> bool {
         match value {
-            ValueExpr::Path(_) | ValueExpr::Absent => false,
+            ValueExpr::If(choice) => choice.branches().into_iter().any(|branch| self.invents(branch, ty)),
+            ValueExpr::Path(_) | ValueExpr::Retained(_) | ValueExpr::Absent => false,
             ValueExpr::Literal(Literal::List(items)) if items.is_empty() => false,
             ValueExpr::Literal(_) | ValueExpr::Number(_) => self.system.contains_tenant(ty),
             ValueExpr::Record(_, values) => {
@@ -130,7 +131,7 @@ impl IsolationCheck<'_> {
         match value {
             ValueExpr::Path(path) => self.expr(&Expr::Path(path.clone()), depth),
             ValueExpr::Number(number) => self.expr(number, depth),
-            ValueExpr::Record(..) | ValueExpr::List(..) => {
+            ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Retained(_) | ValueExpr::If(_) => {
                 value.parts().into_iter().try_for_each(|part| self.reads(part, depth))
             }
             ValueExpr::Literal(_) | ValueExpr::Absent => Some(()),
@@ -161,6 +162,7 @@ impl IsolationCheck<'_> {
             | Expr::Is(..)
             | Expr::In(..)
             | Expr::Exists(..)
+            | Expr::Position(_)
             | Expr::Gone
             | Expr::Not(_)
             | Expr::All(_)

@@ -2,7 +2,7 @@
 
 use super::scope::GlobalScope;
 use super::state_names::StateNames;
-use super::types::{contained_types, field};
+use super::types::field;
 use super::wire_names::{WireStyle, WireStyles, check_distinct_fields, check_distinct_wire_names};
 use crate::ast::{ClaimDecl, Context, EntityDecl, FromStates, MoveDecl, StateDecl};
 use crate::code::Code;
@@ -121,7 +121,15 @@ fn key(decl: &EntityDecl, scope: &GlobalScope<'_>, style: WireStyle) -> Field {
 pub(super) fn keys_without_references(system: &mut System, scope: &GlobalScope<'_>) {
     for index in 0..system.entities.len() {
         let entity = &system.entities[index];
-        if !contained_types(system, &entity.key.ty).iter().any(|ty| matches!(ty, Type::Ref(_))) {
+        if let Some(composite) = system.composite_within(&entity.key.ty) {
+            let problem = Diagnostic::new(
+                Code::TypeMismatch,
+                entity.key.name.at,
+                format!("a key cannot contain a `{composite}`"),
+            );
+            scope.report(problem.help("use a record, or an enum without data"));
+        }
+        if !system.contained_types(&entity.key.ty).iter().any(|ty| matches!(ty, Type::Ref(_))) {
             continue;
         }
         let message = format!("the key of `{}` refers to rows", entity.name);

@@ -4,6 +4,7 @@ use super::scope::GlobalScope;
 use crate::ast::{Attributes, Context, EffectDecl, EntityDecl, OutcomeDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::ir::TypeOrigin;
 use crate::ir::{
     CommandId, EntityId, Expr, Field, Name, Outcome, Path, Root, Slot, StateId, Step, System, Time, Type, TypeId,
     TypeKind, ValueExpr, View,
@@ -158,7 +159,12 @@ fn drifting_months(context: &Context, system: &System, scope: &GlobalScope<'_>) 
                 let own = Path { root: Root::Row, steps: vec![Step::Slot(Slot::Field(set.field))] };
                 let own = Expr::Time(Time::Millis(Box::new(Expr::Path(own))));
                 let drifts = |part: &Expr| matches!(part, Expr::Time(Time::Months(anchor, _)) if **anchor == own);
-                if matches!(&set.value, ValueExpr::Number(value) if value.contains(drifts)) {
+                if set
+                    .value
+                    .alternatives()
+                    .into_iter()
+                    .any(|value| matches!(value, ValueExpr::Number(value) if value.contains(drifts)))
+                {
                     let field = &system.entity(command.entity).field(set.field).name;
                     let message = format!("`{field}` drifts: after February, the 31st stays the 28th");
                     let problem = Diagnostic::new(Code::MonthDrift, set.at, message);
@@ -195,6 +201,9 @@ fn unused_payloads(context: &Context, scope: &GlobalScope<'_>) {
             _ => false,
         };
     }
+    for (_, error) in context.machine.iter().flat_map(|machine| &machine.failures) {
+        reported.insert(error.as_str());
+    }
     for event in context.events.iter().filter(|event| !emitted.contains(event.name.as_str())) {
         let message = format!("no {} emits the event `{}`", scope.noun("outcome"), event.name);
         lint(scope, &event.attributes, Code::EventNeverEmitted, &event.name, message);
@@ -227,10 +236,17 @@ fn unused_types(context: &Context, system: &System, scope: &GlobalScope<'_>) {
     for payload in system.events.iter().chain(&system.errors) {
         name_all(&mut payload.fields.iter());
     }
+    let is_in_signature = |name: &Name| {
+        context
+            .functions
+            .iter()
+            .flat_map(|it| it.parameters.iter().map(|it| &it.ty).chain([&it.result.ty]))
+            .any(|ty| ty.innermost().text == name.text)
+    };
     let added = context.service_types()..=context.service_types() + scope.state_types.len();
     let declared = named.iter().enumerate().filter(|(index, _)| !added.contains(index));
     for (decl, _) in context.types.iter().zip(declared).filter(|(_, (_, named))| !**named) {
-        if decl.is_rust_integer {
+        if decl.is_rust_integer || matches!(decl.origin, TypeOrigin::Array) || is_in_signature(&decl.name) {
             continue;
         }
         let message = format!("nothing in the system names the type `{}`", decl.name);

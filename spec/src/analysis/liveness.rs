@@ -1,6 +1,7 @@
 //! Liveness rules: conditions and fairness assumptions.
 
 use super::conditions::LocalScope;
+use super::fair_calls::deciding_function;
 use super::rules::find_outcome;
 use crate::ast::{FairDecl, RunDecl};
 use crate::code::Code;
@@ -89,6 +90,15 @@ fn action(name: &Name, outcome_name: Option<&Name>, local: &LocalScope<'_>) -> O
     let meant = |(id, _): &(_, _)| outcome.is_none_or(|outcome| outcome == *id);
     if !command.outcome_ids().zip(&command.outcomes).filter(meant).any(|(_, outcome)| may_change(outcome)) {
         idle(name, outcome_name, command, local);
+        return None;
+    }
+    if let Some(function) = deciding_function(local.system, CommandId(index), outcome) {
+        let message = format!(
+            "the result of `{function}` decides whether `{}` changes the machine, and fairness must not choose it",
+            command.written
+        );
+        let help = "let every result lead to another state, or change a counter in each step";
+        local.scope.report(Diagnostic::new(Code::IdleFairness, name.at, message).help(help));
         return None;
     }
     Some((CommandId(index), outcome))

@@ -5,13 +5,25 @@ use crate::ast::{FromStates, MachineDecl, SealDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{Entity, FieldId, Machine, Name, Seal, Slot, Sources, System};
+use crate::ir::{ErrorId, EventId};
 use std::collections::BTreeSet;
 
 /// Resolves the names of fields in the parts that only a machine has.
-pub(super) fn resolve(decl: &MachineDecl, entity: &Entity) -> Machine {
+pub(super) fn resolve(decl: &MachineDecl, system: &System, scope: &GlobalScope<'_>) -> Machine {
+    let entity = &system.entities[0];
+    let failure = |(event, error): &(String, String)| {
+        let event = system.events.iter().position(|it| it.name.text == *event)?;
+        Some((EventId(event), ErrorId(system.errors.iter().position(|it| it.name.text == *error)?)))
+    };
     let ids = (0..entity.fields.len()).map(FieldId);
     let state_fields = ids.filter(|id| decl.owners(entity.field(*id).name.as_str()).is_some()).collect();
-    Machine { declares_key: decl.declares_key, state_fields, seal: decl.seal.as_ref().map(|decl| seal(decl, entity)) }
+    Machine {
+        declares_key: decl.declares_key,
+        state_fields,
+        seal: decl.seal.as_ref().map(|decl| seal(decl, entity)),
+        calls: scope.rust_calls.take(),
+        failures: decl.failures.iter().filter_map(failure).collect(),
+    }
 }
 
 fn seal(decl: &SealDecl, entity: &Entity) -> Seal {

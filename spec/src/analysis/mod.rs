@@ -17,6 +17,8 @@ mod every_step;
 mod exemptions;
 mod exhaustiveness;
 mod facts;
+mod fair_calls;
+mod functions;
 mod isolation;
 #[cfg(feature = "checks")]
 mod lemma;
@@ -94,13 +96,14 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     tables::map(context, &mut system, &scope);
     let members = Members::new(&system);
     constants::check_records(context, &conditions::LocalScope::world(&system, &scope, &members));
+    functions::check(context, &conditions::LocalScope::world(&system, &scope, &members), &styles);
     let (commands, sound): (Vec<_>, Vec<_>) =
         commands::commands(context, &scope, &styles, &system, &members).into_iter().unzip();
     system.commands = commands;
     types::check_sets(&system, &scope);
     rust_types::check(&system, &scope);
     if let Some(decl) = &context.machine {
-        system.form = Form::Machine(machine::resolve(decl, &system.entities[0]));
+        system.form = Form::Machine(machine::resolve(decl, &system, &scope));
         machine::check(&system, &scope);
     }
     let by_entity = commands_by_entity(&system);

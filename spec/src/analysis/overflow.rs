@@ -31,7 +31,8 @@ use crate::print::{Printer, duration};
 use crate::storage::record_fields;
 use std::borrow::Cow;
 
-use relations::{ReadRanges, Relations};
+use relations::ReadRanges;
+pub(super) use relations::Relations;
 
 /// The most parts of an `&&` or an `||` that are examined one by one. For each, all guards are read again.
 const MAX_CASES: usize = 8;
@@ -40,7 +41,7 @@ const MAX_CASES: usize = 8;
 pub(super) fn check(system: &System, id: CommandId, scope: &GlobalScope<'_>) {
     let mut reported = Vec::new();
     each_number(system, system.command(id), None, &mut |number, known| {
-        if !reported.contains(&number.at) && number.report_outside(known, scope) {
+        if !reported.contains(&number.at) && number.report_outside(system.command(id), known, scope) {
             reported.push(number.at);
         }
     });
@@ -83,6 +84,9 @@ fn each_number(
     }
 }
 
+/// The condition of a conditional value, and whether it holds.
+type Decision<'s> = (&'s Expr, bool);
+
 /// A computed number and the field that receives it.
 struct WrittenNumber<'s> {
     outcome: OutcomeId,
@@ -92,6 +96,8 @@ struct WrittenNumber<'s> {
     /// The type of the field, or of its elements.
     ty: &'s Type,
     value: &'s Expr,
+    /// The conditions that choose it, with their values.
+    branch: Vec<Decision<'s>>,
     at: SpanId,
 }
 
@@ -105,8 +111,8 @@ fn collect_stored_numbers<'s>(
     let also = outcome.also.iter().flat_map(|also| also.sets.iter().map(move |set| (Some(also), also.entity(), set)));
     for (also, entity, set) in outcome.sets.iter().map(|set| (None, command.entity, set)).chain(also) {
         let field = system.entity(entity).field(set.field);
-        collect_parts(system, (field, &field.ty), &set.value, &mut |field, ty, value| {
-            written.push(WrittenNumber { outcome: id, also, field, ty, value, at: set.at });
+        collect_parts(system, (field, &field.ty), &set.value, &[], &mut |field, ty, value, branch| {
+            written.push(WrittenNumber { outcome: id, also, field, ty, value, branch, at: set.at });
         });
     }
 }
@@ -118,7 +124,15 @@ fn collect_new_keys<'s>(system: &'s System, command: &'s Command, id: OutcomeId,
             && let Root::Key(_, value) = &lookup.key.root
         {
             collect_key_parts(system, &system.entity(lookup.entity).key, value, &mut |field, value| {
-                written.push(WrittenNumber { outcome: id, also: Some(also), field, ty: &field.ty, value, at: also.at });
+                written.push(WrittenNumber {
+                    outcome: id,
+                    also: Some(also),
+                    field,
+                    ty: &field.ty,
+                    value,
+                    branch: Vec::new(),
+                    at: also.at,
+                });
             });
         }
     }
@@ -151,8 +165,8 @@ fn collect_sent_numbers<'s>(
     let outcome = command.outcome(id);
     let mut collect = |also, fields: &'s [Field], values: &'s [ValueExpr]| {
         for (field, value) in fields.iter().zip(values) {
-            collect_parts(system, (field, &field.ty), value, &mut |field, ty, value| {
-                written.push(WrittenNumber { outcome: id, also, field, ty, value, at: outcome.name.at });
+            collect_parts(system, (field, &field.ty), value, &[], &mut |field, ty, value, branch| {
+                written.push(WrittenNumber { outcome: id, also, field, ty, value, branch, at: outcome.name.at });
             });
         }
     };
@@ -170,23 +184,30 @@ fn collect_parts<'s>(
     system: &'s System,
     (field, ty): (&'s Field, &'s Type),
     value: &'s ValueExpr,
-    found: &mut impl FnMut(&'s Field, &'s Type, &'s Expr),
+    branch: &[Decision<'s>],
+    found: &mut impl FnMut(&'s Field, &'s Type, &'s Expr, Vec<Decision<'s>>),
 ) {
     match value {
         ValueExpr::Number(condition) if condition.is_condition() => {}
-        ValueExpr::Number(number) => found(field, ty, number),
+        ValueExpr::Number(number) => found(field, ty, number, branch.to_vec()),
+        ValueExpr::If(choice) => {
+            for holds in [true, false] {
+                let branch = [branch, &[(choice.condition(), holds)]].concat();
+                collect_parts(system, (field, ty), choice.branch(holds), &branch, found);
+            }
+        }
         ValueExpr::List(_, edits) => {
             let (Type::List(ty) | Type::Set(ty)) = ty else { return };
-            edits.iter().for_each(|(_, element)| collect_parts(system, (field, ty), element, found));
+            edits.iter().for_each(|(_, element)| collect_parts(system, (field, ty), element, branch, found));
         }
         ValueExpr::Record(id, values) => {
             let TypeKind::Record(fields) = &system.type_def(*id).kind else { return };
             fields
                 .iter()
                 .zip(values)
-                .for_each(|(field, value)| collect_parts(system, (field, &field.ty), value, found));
+                .for_each(|(field, value)| collect_parts(system, (field, &field.ty), value, branch, found));
         }
-        ValueExpr::Literal(_) | ValueExpr::Path(_) | ValueExpr::Absent => {}
+        ValueExpr::Literal(_) | ValueExpr::Path(_) | ValueExpr::Retained(_) | ValueExpr::Absent => {}
     }
 }
 
@@ -196,15 +217,17 @@ impl WrittenNumber<'_> {
         Some(self.for_receiving_row(known)?.range(self.value))
     }
 
-    /// Adds what is known of the row that receives the number. `None` if there is no such row.
+    /// Adds what is known of the row that receives the number, and of its branch. `None` if no step computes it.
     fn for_receiving_row<'k, 's>(&self, known: &'k Relations<'s>) -> Option<Cow<'k, Relations<'s>>> {
-        match self.also.map(|also| &also.target) {
-            Some(Target::Each { entity, condition }) => {
-                // The condition can decide parts of the guards, so these are read once more.
-                Some(Cow::Owned(known.clone().bind(*entity, condition)?.answering(self.outcome)?))
-            }
-            _ => Some(Cow::Borrowed(known)),
-        }
+        let of_row = match self.also.map(|also| &also.target) {
+            Some(Target::Each { entity, condition }) => known.clone().bind(*entity, condition)?,
+            _ if self.branch.is_empty() => return Some(Cow::Borrowed(known)),
+            _ => known.clone(),
+        };
+        // The conditions can decide parts of the guards and of each other, so all are read once more.
+        let of_branch =
+            |known| self.branch.iter().try_fold(known, |known, (it, holds)| Relations::learn(known, it, *holds));
+        Some(Cow::Owned(of_branch(of_branch(of_row)?.answering(self.outcome)?)?))
     }
 
     /// Returns true if a guard requires `a || b`, and the number fits both where `a` holds and where `b` does. The
@@ -222,7 +245,7 @@ impl WrittenNumber<'_> {
     }
 
     /// Reports the number if it may be outside the range of its field. Returns true if it was reported.
-    fn report_outside(&self, known: &Relations<'_>, scope: &GlobalScope<'_>) -> bool {
+    fn report_outside(&self, command: &Command, known: &Relations<'_>, scope: &GlobalScope<'_>) -> bool {
         let system = known.system;
         let Some(found) = self.range(known) else { return false };
         let allowed = Range::of_type(system, self.ty);
@@ -233,23 +256,20 @@ impl WrittenNumber<'_> {
         } else {
             return false;
         };
-        let guard = known.command.outcome(self.outcome).guard.as_ref();
+        let guard = command.outcome(self.outcome).guard.as_ref();
         if guard.is_some_and(|guard| self.fits_in_each_case(guard, known))
             || self.for_receiving_row(known).is_some_and(|known| extremes::is_within(self.value, allowed, &known))
         {
             return false;
         }
 
-        let mut printer = Printer::new(system).in_command(known.command);
+        let mut printer = Printer::new(system).in_command(command);
         if let Some(Target::Each { entity, .. }) = self.also.map(|also| &also.target) {
             printer = printer.bind(*entity).1;
         }
         let value = printer.expr(self.value);
         let (ty, field) = (printer.ty(self.ty), &self.field.name);
-        let text = |number: i128| match i64::try_from(number) {
-            Ok(millis) if system.is_duration(self.ty) => duration(millis),
-            _ => number.to_string(),
-        };
+        let text = |number: i128| if system.is_duration(self.ty) { duration(number) } else { number.to_string() };
         // A guard at the end of 64 bits says nothing about the domain.
         let has_no_range = [i64::MIN, i64::MAX].map(i128::from).contains(&end);
         let [reached, end] = [reached, end].map(text);
@@ -261,7 +281,7 @@ impl WrittenNumber<'_> {
         } else if scope.is_machine() {
             let (test, limit) = if found.high > allowed.high { ("<=", "min") } else { (">=", "max") };
             let limited = format!("write `{limit}({value}, {end})`");
-            match known.command.outcome(self.outcome).effect {
+            match command.outcome(self.outcome).effect {
                 // A narrower guard would let the worst inputs through.
                 Effect::Reject { .. } => limited,
                 _ => format!("add `{value} {test} {end}` to the guard, or {limited}"),
@@ -273,7 +293,7 @@ impl WrittenNumber<'_> {
         } else {
             let mut reads_row = false;
             self.value.visit_paths(&mut |path| reads_row |= path.root == Root::Row);
-            let may_be_absent = known.command.answers.at(None).iter().any(|other| *other >= self.outcome);
+            let may_be_absent = command.answers.at(None).iter().any(|other| *other >= self.outcome);
             let test = if reads_row && may_be_absent { "present && " } else { "" };
             format!("let an outcome above answer `when {test}{value} {symbol} {end}`")
         };

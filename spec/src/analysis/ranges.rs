@@ -1,6 +1,6 @@
 //! Ranges of integers, with exact arithmetic in 128 bits.
 
-use crate::ir::{Arithmetic, System, Type, range};
+use crate::ir::{Arithmetic, BitOperation, System, Type, range};
 use selvedge_instant::millis;
 
 /// An inclusive range.
@@ -21,18 +21,42 @@ impl Range {
 
     /// One integer.
     #[must_use]
-    pub fn only(value: i64) -> Self {
-        Self { low: value.into(), high: value.into() }
+    pub fn only(value: i128) -> Self {
+        Self { low: value, high: value }
+    }
+
+    /// The only integer, if some type has it.
+    pub(crate) fn constant(self) -> Option<i128> {
+        if self.low == self.high && (Self::INT.low..=u64::MAX.into()).contains(&self.low) {
+            Some(self.low)
+        } else {
+            None
+        }
+    }
+
+    /// Returns an integer of this range next to another range, or as near as can be; `None` if it has none outside that.
+    pub(crate) fn outside(self, allowed: Self) -> Option<i128> {
+        if self.high > allowed.high {
+            Some(self.low.max(allowed.high + 1))
+        } else if self.low < allowed.low {
+            Some(self.high.min(allowed.low - 1))
+        } else {
+            None
+        }
+    }
+
+    /// Returns true if the other range lies within this one.
+    pub(crate) fn covers(self, other: Self) -> bool {
+        self.low <= other.low && other.high <= self.high
     }
 
     /// The values of a numeric type.
     pub(crate) fn of_type(system: &System, ty: &Type) -> Self {
         let declared = range(system, ty);
-        Self { low: declared.low.into(), high: declared.high.into() }
+        Self { low: declared.low, high: declared.high }
     }
 
     /// The smallest range that contains both.
-    #[cfg(feature = "tools")]
     pub(crate) fn and(self, other: Self) -> Self {
         Self { low: self.low.min(other.low), high: self.high.max(other.high) }
     }
@@ -65,6 +89,12 @@ impl Range {
             Arithmetic::Rem => (0, other.high.max(1) - 1),
             Arithmetic::Min => (self.low.min(other.low), self.high.min(other.high)),
             Arithmetic::Max => (self.low.max(other.low), self.high.max(other.high)),
+            Arithmetic::Bits(operation, width) => {
+                let all = (1 << width) - 1;
+                let [left, right] = [self, other].map(|it| if it.low < 0 { all } else { it.high.clamp(0, all) });
+                let ones = (1 << left.max(right).cast_unsigned().bit_width()) - 1;
+                (0, if operation == BitOperation::And { left.min(right) } else { ones.min(left + right) })
+            }
         };
         Some(Self { low, high })
     }

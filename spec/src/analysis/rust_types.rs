@@ -1,7 +1,6 @@
 //! The places where a Rust type that can only be copied must not stand.
 
 use super::scope::GlobalScope;
-use super::types::contained_types;
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{Name, System, Type, TypeDef, TypeKind};
@@ -36,7 +35,7 @@ fn is_only_copied(def: &TypeDef) -> bool {
 }
 
 fn find_only_copied<'a>(system: &'a System, ty: &'a Type) -> Option<&'a TypeDef> {
-    contained_types(system, ty).into_iter().find_map(|ty| match ty {
+    system.contained_types(ty).into_iter().find_map(|ty| match ty {
         Type::Named(id) if is_only_copied(system.type_def(*id)) => Some(system.type_def(*id)),
         _ => None,
     })

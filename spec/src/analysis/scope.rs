@@ -1,5 +1,7 @@
 //! The global scope: all declared names, and the errors that have been reported about them.
 
+use super::conditions::Expansion;
+use crate::ast::FunctionDecl;
 use crate::ast::{Allow, Attributes, Context, MachineDecl, PathDecl, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink};
@@ -9,6 +11,7 @@ use crate::name_map::{NameMap, NameSet};
 use crate::references::References;
 use crate::spelling::nearest;
 use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 
 /// The declarations of one kind, with their locations.
 pub(super) type DeclarationMap<T> = NameMap<(T, SpanId)>;
@@ -18,6 +21,8 @@ const MAX_COMPARISONS: usize = 1_000_000;
 
 /// The names declared at the top of the context.
 pub(super) struct GlobalScope<'a> {
+    /// The calls of Rust functions so far.
+    pub(super) rust_calls: RefCell<Vec<crate::ir::RustCall>>,
     sink: &'a Sink,
     pub(super) machine: Option<MachineDecl>,
     pub(super) actors: DeclarationMap<ActorId>,
@@ -41,6 +46,12 @@ pub(super) struct GlobalScope<'a> {
     /// Entities with an incomplete command.
     incomplete: RefCell<NameSet>,
     references: RefCell<References>,
+    /// The functions that have been checked.
+    functions: RefCell<NameMap<Option<Rc<FunctionDecl>>>>,
+    /// What the current expression has spent on its cases.
+    pub(super) expansion: Cell<Expansion>,
+    /// True while nothing is reported.
+    is_quiet: Cell<bool>,
 }
 
 /// The base types by name.
@@ -73,6 +84,10 @@ impl<'a> GlobalScope<'a> {
             keyless: RefCell::default(),
             incomplete: RefCell::default(),
             references: RefCell::default(),
+            functions: RefCell::default(),
+            rust_calls: RefCell::default(),
+            expansion: Cell::default(),
+            is_quiet: Cell::new(false),
         }
     }
 
@@ -146,7 +161,36 @@ impl<'a> GlobalScope<'a> {
     }
 
     pub(super) fn report(&self, problem: Diagnostic) {
-        self.sink.add(problem);
+        if !self.is_quiet.get() {
+            self.sink.add(problem);
+        }
+    }
+
+    /// Resolves something only to learn its type. This reports and records nothing.
+    pub(super) fn quietly<T>(&self, resolve: impl FnOnce() -> T) -> T {
+        let was_quiet = self.is_quiet.replace(true);
+        let resolved = self.resolve_again(resolve);
+        self.is_quiet.set(was_quiet);
+        resolved
+    }
+
+    pub(super) fn add_function(&self, function: &FunctionDecl) {
+        self.functions.borrow_mut().insert(function.name.as_str(), Some(Rc::new(function.clone())));
+    }
+
+    /// Suppresses the calls of a function that has an error.
+    pub(super) fn remove_function(&self, name: &Name) {
+        self.functions.borrow_mut().insert(name.as_str(), None);
+    }
+
+    /// Finds a function. Returns `None` if it has an error, or after reporting that it is unknown.
+    pub(super) fn function(&self, name: &Name) -> Option<Rc<FunctionDecl>> {
+        let functions = self.functions.borrow();
+        let Some(found) = functions.get(&name.text) else {
+            self.report_unknown("function", name, &mut functions.names());
+            return None;
+        };
+        found.clone().inspect(|function| self.add_reference(name, function.name.at))
     }
 
     /// The number of reported problems. Compare it before and after a stage to see whether the stage found any.
@@ -287,13 +331,13 @@ impl<'a> GlobalScope<'a> {
 
     /// Returns true if this error has not been reported before.
     pub(super) fn is_first_report(&self, matter: String) -> bool {
-        self.reported.borrow_mut().insert(matter)
+        !self.is_quiet.get() && self.reported.borrow_mut().insert(matter)
     }
 
     /// Reports an unknown name and suggests a similar candidate. Each name is reported once, because the error is
     /// usually in its missing declaration.
     pub(super) fn report_unknown(&self, kind: &str, name: &Name, candidates: &mut dyn Iterator<Item = &str>) {
-        if self.is_poisoned(&name.text) {
+        if self.is_quiet.get() || self.is_poisoned(&name.text) {
             return;
         }
         self.mark_unresolved(name);
@@ -332,7 +376,8 @@ impl<'a> GlobalScope<'a> {
     /// Reports a text that has two readings. The analysis goes on with the one by which stored rows were written, so
     /// that `diff` and `migrate` can read an old version.
     pub(super) fn report_two_readings(&self, at: SpanId, message: String, help: String) {
-        if !self.sink.ignores_lints() {
+        // The body of a function is analysed for each call and each case.
+        if !self.sink.ignores_lints() && !self.sink.has(Code::TwoReadings, at) {
             self.report(Diagnostic::new(Code::TwoReadings, at, message).help(help));
         }
     }
@@ -358,4 +403,11 @@ impl<'a> GlobalScope<'a> {
 /// Returns true if a name has a combining accent.
 fn has_separate_accent(name: &str) -> bool {
     name.contains(|character| ('\u{300}'..='\u{36f}').contains(&character))
+}
+
+impl GlobalScope<'_> {
+    /// Returns true for a text of which no code is generated, such as a lemma or the old version of a migration.
+    pub(super) fn is_only_checked(&self) -> bool {
+        self.sink.ignores_lints()
+    }
 }

@@ -81,7 +81,7 @@ impl<'a> Mapper<'a> {
         }
         let parts = record_fields(self.system, &field.ty);
         let is_plain = |part: &Field| !part.optional && stored_type(self.system, &part.ty) != StoredType::Json;
-        if parts.is_empty() || !parts.iter().all(is_plain) {
+        if parts.is_empty() || self.system.is_composite(&field.ty) || !parts.iter().all(is_plain) {
             let help = "that needs a record whose fields are required, and are not records, lists or `Json`";
             return self.refuse(decl.field.at, format!("`{}` cannot have a column for each part", field.name), help);
         }

@@ -1,7 +1,6 @@
 //! Detects generated types that could not have a trait which they need. Like a collision, that only matters to the macro.
 
 use super::scope::GlobalScope;
-use super::types::contained_types;
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{RustType, System, Type, TypeKind};
@@ -16,7 +15,7 @@ fn ordered_keys(system: &System, scope: &GlobalScope<'_>) {
     // A Rust type that can only be copied has been reported already.
     let is_json = |ty: &Type| *system.underlying_type(ty) == Type::Json && RustType::of(system, ty).is_none();
     for entity in &system.entities {
-        if contained_types(system, &entity.key.ty).into_iter().any(is_json) {
+        if system.contained_types(&entity.key.ty).into_iter().any(is_json) {
             let message = format!("the key of `{}` contains `Json`, which has no order", entity.name);
             let problem = Diagnostic::new(Code::TypeMismatch, entity.key.name.at, message);
             scope.report(problem.help("identify a row by a text, a number or a record, and keep the JSON in a field"));

@@ -6,15 +6,16 @@ use crate::ast::{Context, FieldDecl, PayloadDecl, RangeDecl, SealDecl, TypeDecl,
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::foreign_words;
+use crate::ir::TypeOrigin;
 use crate::ir::{EntityId, Field, IntRange, Limit, Name, Payload, System, Type, TypeDef, TypeKind};
 use crate::source::MAX_NESTING;
 use selvedge_instant::millis::LONGEST;
 
 /// The range of `Duration`.
-const DURATIONS: IntRange = IntRange { low: -LONGEST, high: LONGEST };
+const DURATIONS: IntRange = IntRange { low: -LONGEST as i128, high: LONGEST as i128 };
 
 /// The greatest limit of a text. Tools build texts that are just too long.
-const MAX_CHARACTERS: i64 = 10_000_000;
+const MAX_CHARACTERS: i128 = 10_000_000;
 
 /// The declared types, in declared order. The states that views take, and then `Duration`, follow those of the service.
 pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireStyles) -> Vec<TypeDef> {
@@ -28,6 +29,7 @@ pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireSty
             is_public: scope.is_public(&decl.name, |seal| &seal.public_types),
             rust: decl.rust.clone(),
             is_rust_integer: decl.is_rust_integer,
+            origin: decl.origin.clone(),
             kind: kind(decl, scope, styles),
             states_of: None,
         })
@@ -41,6 +43,7 @@ pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireSty
         is_public: false,
         rust: None,
         is_rust_integer: false,
+        origin: TypeOrigin::Declared,
         kind: TypeKind::Newtype(Type::Int, Limit::Duration(DURATIONS)),
         states_of: None,
     };
@@ -64,6 +67,7 @@ fn state_type(context: &Context, entity: EntityId, styles: &WireStyles) -> TypeD
         is_public: false,
         rust: None,
         is_rust_integer: false,
+        origin: TypeOrigin::Declared,
         kind: TypeKind::Enum(variants.collect()),
         states_of: Some(entity),
     }
@@ -94,7 +98,10 @@ fn kind(decl: &TypeDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> TypeKi
     let name = &decl.name;
     match &decl.kind {
         TypeDeclKind::External(home) => TypeKind::External(home.clone()),
-        TypeDeclKind::Record(decls) => TypeKind::Record(fields(decls, scope, styles.record_fields)),
+        TypeDeclKind::Record(decls) => TypeKind::Record(record(decl, decls, scope, styles.record_fields)),
+        TypeDeclKind::Newtype(_, Some(RangeDecl { low, high, .. })) if decl.is_rust_integer => {
+            TypeKind::Newtype(Type::Int, Limit::Range(IntRange { low: *low, high: *high }))
+        }
         TypeDeclKind::Newtype(base, Some(range)) if is_text(base) => {
             TypeKind::Newtype(Type::String, text_length(decl, range, scope).map_or(Limit::None, Limit::Length))
         }
@@ -104,6 +111,22 @@ fn kind(decl: &TypeDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> TypeKi
             TypeKind::Enum(variants.clone())
         }
     }
+}
+
+/// Resolves the fields of a record. In an enum with data, the name of the variant precedes each wire name.
+fn record(decl: &TypeDecl, decls: &[FieldDecl], scope: &GlobalScope<'_>, style: WireStyle) -> Vec<Field> {
+    if !matches!(decl.origin, TypeOrigin::Enum(_)) {
+        return fields(decls, scope, style);
+    }
+    let qualified = |decl: &FieldDecl| {
+        let mut field = field(decl, scope, style)?;
+        if let Some((variant, own)) = decl.name.text.split_once('.') {
+            let own = FieldDecl { name: Name { text: own.to_owned(), at: decl.name.at }, ..decl.clone() };
+            field.wire = format!("{variant}.{}", typed_field(&own, field.ty.clone(), style).wire);
+        }
+        Some(field)
+    };
+    distinct(decls, decls.iter().filter_map(qualified).collect(), scope)
 }
 
 fn newtype(name: &Name, base: &TypeRef, range: Option<RangeDecl>, scope: &GlobalScope<'_>) -> TypeKind {
@@ -144,6 +167,8 @@ fn int_range(
             format!("a range of numbers for `{name}`, which wraps no `Int`"),
             "a range limits an `Int`, or the length of a `String`",
         )
+    } else if low < IntRange::INT.low || high > IntRange::INT.high {
+        (format!("the range {low}..={high} is wider than `Int`"), "use `u64` itself, without a newtype")
     } else if low > high {
         (format!("the range {low}..={high} is empty"), "the smaller number comes first")
     } else {
@@ -223,7 +248,7 @@ pub(super) fn payloads(
         .collect()
 }
 
-fn type_of(reference: &TypeRef, scope: &GlobalScope<'_>) -> Option<Type> {
+pub(super) fn type_of(reference: &TypeRef, scope: &GlobalScope<'_>) -> Option<Type> {
     let name = match reference {
         TypeRef::List(element) => return Some(Type::List(Box::new(type_of(element, scope)?))),
         TypeRef::Set(element) => return Some(Type::Set(Box::new(type_of(element, scope)?))),
@@ -342,25 +367,4 @@ fn parts(def: &TypeDef) -> Vec<usize> {
         _ => None,
     });
     named.collect()
-}
-
-/// Lists a type, and the types of the elements and fields within it at any depth.
-pub(super) fn contained_types<'a>(system: &'a System, ty: &'a Type) -> Vec<&'a Type> {
-    let mut is_seen = vec![false; system.types.len()];
-    let mut found = Vec::new();
-    let mut open = vec![ty];
-    while let Some(ty) = open.pop() {
-        found.push(ty);
-        match ty {
-            Type::List(item) | Type::Set(item) => open.push(item),
-            Type::Named(id) if !is_seen[id.0] => {
-                is_seen[id.0] = true;
-                if let TypeKind::Record(fields) = &system.type_def(*id).kind {
-                    open.extend(fields.iter().map(|field| &field.ty));
-                }
-            }
-            _ => {}
-        }
-    }
-    found
 }

@@ -1,16 +1,21 @@
 //! Value expressions of effects, events and errors.
 
+mod built;
 mod lists;
 
-use super::conditions::{LocalScope, Unit};
-use crate::ast::{AssignDecl, ConditionDecl, Operand, PathDecl, ValueDecl};
+use super::conditions::{Cases, Joined, LocalScope, Unit};
+use crate::ast::{AssignDecl, CompoundForm, ConditionDecl, Constructor, Operand, PathDecl, ValueDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::foreign_words;
-use crate::ir::{EntityId, Expr, Field, Name, Path, Root, Slot, SpanId, Step, Time, Type, TypeId, TypeKind, ValueExpr};
+use crate::ir::{Comparison, Elements, ListQuery, Literal, Rows, build};
+use crate::ir::{
+    EntityId, Expr, Field, Name, Path, Root, Slot, SpanId, Step, Time, Type, TypeId, TypeKind, TypeOrigin, ValueExpr,
+};
 use crate::name_map::NameMap;
 
 /// Resolves values in the scope that the guard of an outcome leaves.
+#[derive(Clone, Copy)]
 pub(super) struct ValueResolver<'p, 'a> {
     pub(super) local: &'p LocalScope<'a>,
     /// True if the outcome creates the row, so that its fields cannot be read.
@@ -47,8 +52,46 @@ impl ValueResolver<'_, '_> {
         }
     }
 
-    fn value(&self, value: &ValueDecl, field: &Name, target: &TargetField<'_>) -> Option<ValueExpr> {
+    pub(super) fn value(&self, value: &ValueDecl, field: &Name, target: &TargetField<'_>) -> Option<ValueExpr> {
+        let cases = Cases {
+            resolve: &|local, mut plain| {
+                ValueResolver { local, ..*self }.plain_value(&plain.pop()?.into(), field, target)
+            },
+            join: &|local, at, condition, [then, otherwise]| {
+                Some(ValueExpr::choice(stored_condition(local, at, &condition)?, then, otherwise))
+            },
+        };
+        match self.local.by_cases(vec![value.clone().into_operand(field.at)], &cases)? {
+            Joined::Result(value) => Some(value),
+            // The check of a function only asks whether there is an error.
+            Joined::Impossible if self.local.known.is_in_doubt() => Some(ValueExpr::Absent),
+            Joined::Impossible => {
+                self.local.wrong_place(field.at, &format!("`{}` gets a value in no case", target.name), "give it one")
+            }
+        }
+    }
+
+    fn plain_value(&self, value: &ValueDecl, field: &Name, target: &TargetField<'_>) -> Option<ValueExpr> {
         match value {
+            ValueDecl::Operand(operand @ Operand::Compound(compound)) => match &compound.form {
+                CompoundForm::Built(Constructor::Some, content) => {
+                    self.value(&content[0].1.clone().into(), field, target)
+                }
+                CompoundForm::Built(Constructor::Variant(word), fields) => self.variant(word, fields, target),
+                CompoundForm::Query(query) => self.retained(compound.at, query, target),
+                CompoundForm::Item { .. } => self.item(operand, field, target),
+                _ => self.computed(operand, field.at, target),
+            },
+            ValueDecl::List(at, items) if matches!(self.local.system.origin(target.ty), Some(TypeOrigin::Array)) => {
+                self.array(*at, items, target)
+            }
+            ValueDecl::Operand(Operand::Path(word))
+                if word.bare().is_some()
+                    && self.local.variant_data(target.ty).is_some()
+                    && !self.means_none(word.first(), target) =>
+            {
+                self.variant(word, &[], target)
+            }
             ValueDecl::None(_) if target.optional => Some(ValueExpr::Absent),
             ValueDecl::None(at) => self.never_absent(*at, target),
             ValueDecl::Condition(at, condition) => self.truth(*at, condition, target),
@@ -101,7 +144,7 @@ impl ValueResolver<'_, '_> {
 
     /// Resolves a computed number.
     fn computed(&self, operand: &Operand, at: SpanId, target: &TargetField<'_>) -> Option<ValueExpr> {
-        let number = self.local.fit_length(self.local.number(operand)?, target.ty)?;
+        let number = self.local.fit_length(self.local.number_as(operand, Some(target.ty))?, target.ty)?;
         let wanted = if let Type::Ref(entity) = target.ty { self.local.system.identity(*entity) } else { target.ty };
         let is_instant = matches!(number.unit, Unit::Instant);
         let fits = if is_instant { self.local.is_instant(wanted) } else { self.local.is_number(wanted) };
@@ -129,30 +172,13 @@ impl ValueResolver<'_, '_> {
 
     /// Resolves a condition as a `Bool`.
     fn truth(&self, at: SpanId, decl: &ConditionDecl, target: &TargetField<'_>) -> Option<ValueExpr> {
-        let refuse = |message: &str, help: &str| {
-            self.report(Diagnostic::new(Code::TypeMismatch, at, message).help(help));
-            None
-        };
         if *target.ty != Type::Bool {
             let message =
                 format!("`{}` is a `{}`, and this is a condition", target.name, self.local.type_name(target.ty));
-            return refuse(&message, "a condition is stored as a `Bool`");
+            return self.local.wrong_place(at, &message, "a condition is stored as a `Bool`");
         }
 
-        let condition = self.local.condition(decl)?;
-        // A proof can only approximate a quantifier, and a stored value must be exact.
-        let quantifies = |part: &Expr| {
-            part.is_condition() && matches!(part, Expr::Quantified { .. } | Expr::Unique(..) | Expr::Elements(_))
-        };
-        if condition.contains(quantifies) {
-            let help = "compare a count, as in `count(x in ...: ...) > 0`, or write one outcome for each case";
-            return refuse("a stored condition cannot search rows or elements", help);
-        }
-        if condition.contains(|part| matches!(part, Expr::In(Root::Row, _) | Expr::Exists(Root::Row, _))) {
-            let help = "test it in the guard, with one outcome for each case";
-            return refuse("a stored condition cannot test the state of the addressed row", help);
-        }
-        Some(match condition {
+        Some(match stored_condition(self.local, at, &self.local.condition(decl)?)? {
             Expr::Path(path) => ValueExpr::Path(path),
             Expr::Literal(constant) => ValueExpr::Literal(constant),
             condition => ValueExpr::Number(Box::new(condition)),
@@ -331,5 +357,48 @@ impl ValueResolver<'_, '_> {
         }
 
         found
+    }
+}
+
+/// Returns a condition in the form that a value can have. A proof can only approximate a quantifier, and a stored value must be
+/// exact, so each becomes a count.
+fn stored_condition(local: &LocalScope<'_>, at: SpanId, condition: &Expr) -> Option<Expr> {
+    let (message, help) = if condition.contains(|part| matches!(part, Expr::Unique(..))) {
+        (
+            "a stored condition cannot have `unique`",
+            "compare a count, as in `count(x in ...: ...) > 1`, or write one outcome for each case",
+        )
+    } else if condition.contains(|part| matches!(part, Expr::In(Root::Row, _) | Expr::Exists(Root::Row, _))) {
+        (
+            "a stored condition cannot test the state of the addressed row",
+            "test it in the guard, with one outcome for each case",
+        )
+    } else {
+        return Some(with_counts(condition, 0));
+    };
+    local.wrong_place(at, message, help)
+}
+
+/// Replaces each quantifier by a comparison of a count. `elements` is the number of bound elements.
+fn with_counts(condition: &Expr, elements: usize) -> Expr {
+    let inner = elements + usize::from(matches!(condition, Expr::Elements(_)));
+    let counted = |count, comparison| build::compare(comparison, count, Expr::Literal(Literal::Int(0)));
+    let count = |list, condition| Expr::from(Elements { query: ListQuery::Count, list, condition });
+    match condition.map_children(|child, _| with_counts(child, inner)) {
+        Expr::Quantified { all: false, entity, body } => {
+            counted(Expr::Count(Rows { entity, condition: body }), Comparison::Gt)
+        }
+        Expr::Quantified { entity, body, .. } => {
+            counted(Expr::Count(Rows { entity, condition: build::not(*body).into() }), Comparison::Eq)
+        }
+        Expr::Elements(it) if it.query == ListQuery::Some => counted(count(it.list, it.condition), Comparison::Gt),
+        Expr::Elements(it) if it.query == ListQuery::All => {
+            counted(count(it.list, build::not(it.condition)), Comparison::Eq)
+        }
+        Expr::Elements(it) if it.query == ListQuery::First => {
+            let is_first = counted(Expr::Position(elements), Comparison::Eq);
+            counted(count(it.list, build::all([is_first, it.condition])), Comparison::Gt)
+        }
+        other => other,
     }
 }

@@ -24,22 +24,22 @@ pub(crate) struct BoundEntry {
 #[derive(Debug)]
 pub(crate) enum DomainDecl {
     /// `2`: the number of keys.
-    Count(SpanId, i64),
+    Count(SpanId, i128),
     /// `10min`: a delay or a skew, in milliseconds.
-    Duration(SpanId, i64),
+    Duration(SpanId, i128),
     /// `1..=3`.
     Range(RangeDecl),
     /// `{none, 0, 1}`; an inner `None` is `none`.
     Set(SpanId, Vec<(SpanId, Option<ConstantDecl>)>),
     /// `up to 2 of {"a", "b"}`: lists with at most so many elements.
-    Lists(SpanId, i64, Box<DomainDecl>),
+    Lists(SpanId, i128, Box<DomainDecl>),
     /// The values that a tool has chosen, which no text spells.
     #[cfg_attr(not(feature = "checks"), expect(dead_code))]
     Resolved(SpanId, Vec<Option<crate::ir::Literal>>),
 }
 
 /// A value in a bound.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum ConstantDecl {
     Operand(Operand),
     /// `OrderKey { tenant = "a", number = 1 }`; an inner `None` is `none`.

@@ -1,7 +1,8 @@
 //! Conditions and their operands.
 
+use super::{Compound, CompoundForm};
 use crate::ir::{Arithmetic, Comparison, ListQuery, Name, SpanId};
-use selvedge_instant::millis::DurationText;
+
 use std::fmt;
 
 /// A value in a condition.
@@ -22,6 +23,8 @@ pub(crate) enum Operand {
     Calendar(Box<CalendarDecl>),
     /// `PersonId { tenant, name = input.user }`
     Record(Box<RecordDecl>),
+    /// `if`, `match`, a call and the like.
+    Compound(Box<Compound>),
 }
 
 /// A record that is built of its fields.
@@ -149,7 +152,10 @@ impl fmt::Display for PathDecl {
         if let Some(key) = &self.key {
             write!(f, "[{key}]")?;
         }
-        self.names[1..].iter().try_for_each(|name| write!(f, ".{name}"))
+        let is_index = |name: &Name| name.text.starts_with(char::is_numeric);
+        self.names[1..]
+            .iter()
+            .try_for_each(|name| if is_index(name) { write!(f, "[{name}]") } else { write!(f, ".{name}") })
     }
 }
 
@@ -160,12 +166,13 @@ impl fmt::Display for Operand {
             Self::Literal(_, LiteralDecl::Bool(value)) => value.fmt(f),
             Self::Literal(_, LiteralDecl::Int(value)) => value.fmt(f),
             Self::Literal(_, LiteralDecl::Text(value)) => write!(f, "{value:?}"),
-            Self::Literal(_, LiteralDecl::Duration(value)) => DurationText(*value).fmt(f),
+            Self::Literal(_, LiteralDecl::Duration(value)) => f.write_str(&crate::print::duration(*value)),
             Self::Arithmetic(operation) => operation.fmt(f),
             Self::Limited(limited) => limited.fmt(f),
             Self::Calendar(call) => write!(f, "{}({}, {})", call.name, call.anchor, call.step),
             Self::Conversion(ty, value) => write!(f, "{ty}({value})"),
             Self::Record(record) => record.fmt(f),
+            Self::Compound(compound) => compound.fmt(f),
             Self::Aggregate(_) => f.write_str("..."),
         }
     }
@@ -210,7 +217,15 @@ impl Operand {
             Self::Literal(_, LiteralDecl::Text(_)) => "a string".to_owned(),
             Self::Record(_) => "a record".to_owned(),
             Self::Aggregate(_) => "a value over several rows".to_owned(),
-            Self::Path(_) | Self::Arithmetic(_) | Self::Limited(_) | Self::Conversion(..) | Self::Calendar(_) => {
+            _ if matches!(self.form(), Some(super::CompoundForm::Value(super::ValueDecl::Condition(..)))) => {
+                "a condition".to_owned()
+            }
+            Self::Path(_)
+            | Self::Arithmetic(_)
+            | Self::Limited(_)
+            | Self::Conversion(..)
+            | Self::Calendar(_)
+            | Self::Compound(_) => {
                 format!("`{self}`")
             }
         }
@@ -227,13 +242,14 @@ impl Operand {
             Self::Conversion(name, _) => name.at,
             Self::Calendar(call) => call.name.at,
             Self::Record(record) => record.name.at,
+            Self::Compound(compound) => compound.at,
         }
     }
 
-    /// The operands directly inside it, without those in the condition of a count or a sum.
+    /// The operands directly inside it, without those in a compound, or in the condition of a count or a sum.
     fn operands(&self) -> Vec<&Self> {
         match self {
-            Self::Aggregate(_) | Self::Literal(..) => Vec::new(),
+            Self::Aggregate(_) | Self::Literal(..) | Self::Compound(_) => Vec::new(),
             Self::Path(path) => Vec::from_iter(path.key.as_deref()),
             Self::Arithmetic(operation) => vec![&operation.left, &operation.right],
             Self::Limited(limited) => vec![&limited.number],
@@ -258,8 +274,15 @@ impl Operand {
     fn in_parentheses(&self, operators: &[Arithmetic]) -> String {
         match self {
             Self::Arithmetic(inner) if operators.contains(&inner.operator) => format!("({self})"),
+            _ if matches!(self.form(), Some(CompoundForm::Bits(..))) => format!("({self})"),
+            _ if let Some(CompoundForm::Typed(_, value)) = self.form() => value.in_parentheses(operators),
             _ => self.to_string(),
         }
+    }
+
+    /// The operand, with parentheses if it has a binary operator.
+    pub(crate) fn as_term(&self) -> String {
+        self.in_parentheses(&Arithmetic::ALL)
     }
 }
 
@@ -289,9 +312,9 @@ pub(crate) struct AggregateDecl {
 #[derive(Clone, Debug)]
 pub(crate) enum LiteralDecl {
     Bool(bool),
-    Int(i64),
+    Int(i128),
     /// Milliseconds.
-    Duration(i64),
+    Duration(i128),
     Text(String),
 }
 

@@ -1,6 +1,6 @@
 //! Effects and their values.
 
-use super::{ConditionDecl, Operand};
+use super::{CompoundForm, ConditionDecl, Operand};
 use crate::ir::{ListEdit, Name, SpanId};
 
 #[derive(Debug)]
@@ -82,7 +82,16 @@ pub(crate) enum ValueDecl {
 
 impl From<Operand> for ValueDecl {
     fn from(operand: Operand) -> Self {
-        let Operand::Record(record) = operand else { return Self::Operand(operand) };
+        let record = match operand {
+            Operand::Record(record) => record,
+            Operand::Compound(compound) => {
+                return match compound.form {
+                    CompoundForm::Value(value) => value,
+                    form => Self::Operand(form.at(compound.at)),
+                };
+            }
+            other => return Self::Operand(other),
+        };
         let assign = |(field, value): (Name, Option<Operand>)| {
             let value = value.map_or(Self::None(field.at), Self::from);
             AssignDecl { field, value: Some(value) }

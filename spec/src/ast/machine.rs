@@ -13,6 +13,8 @@ pub(crate) struct MachineDecl {
     pub(crate) rules_from_creation: Vec<String>,
     /// The variable that stands for `self` in the rules.
     pub(crate) name_of_self: String,
+    /// The events that stand for errors, each with its error.
+    pub(crate) failures: Vec<(String, String)>,
 }
 
 impl MachineDecl {

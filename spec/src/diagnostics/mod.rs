@@ -93,6 +93,11 @@ impl Sink {
         self.problems.borrow_mut().push(problem);
     }
 
+    /// Returns true if a problem of this kind was reported at this place.
+    pub(crate) fn has(&self, code: Code, at: SpanId) -> bool {
+        self.problems.borrow().iter().any(|problem| problem.code == code && problem.at == at)
+    }
+
     /// Returns the number of diagnostics so far.
     #[must_use]
     pub fn count(&self) -> usize {

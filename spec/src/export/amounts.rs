@@ -8,11 +8,19 @@ use crate::analysis::Range;
 use crate::ir::{Arithmetic, Comparison, EntityId, Expr, Literal, Path, Rows};
 
 /// The largest integer of SPIN and TLC, which use signed 32-bit integers.
-const MOST: i64 = i32::MAX as i64;
+const MOST: i128 = i32::MAX as i128;
 
 /// Returns true for a count, a sum or a computed number.
 pub(super) fn is_amount(value: &Expr) -> bool {
-    matches!(value, Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Elements(_))
+    matches!(
+        value,
+        Expr::Position(_)
+            | Expr::Count(_)
+            | Expr::Sum(..)
+            | Expr::Arithmetic(..)
+            | Expr::Convert(..)
+            | Expr::Elements(_)
+    )
 }
 
 impl LoweringScope<'_> {
@@ -64,6 +72,8 @@ impl LoweringScope<'_> {
             Expr::Count(rows) => self.sum(rows, |_| Ok(Term::Amount(1))),
             Expr::Sum(path, rows) => self.sum(rows, |inner| inner.integer(path)),
             Expr::Convert(_, inner) => self.amount(inner),
+            Expr::Position(_) => Err(self.refuse("an index into a list")),
+            Expr::Arithmetic(Arithmetic::Bits(..), ..) => Err(self.refuse("an operation on the bits of two values")),
             Expr::Arithmetic(..) | Expr::Elements(_) if !self.fits(value) => Err(self.too_large()),
             Expr::Elements(elements) => self.sum_elements(elements),
             Expr::Arithmetic(operator, left, right) => {
@@ -82,7 +92,7 @@ impl LoweringScope<'_> {
 
     /// Translates a path to the integer itself. Refuses integers with which a sum could exceed 32 bits.
     pub(super) fn integer(&self, path: &Path) -> Result<Term, Unexportable> {
-        let most = MOST / i64::try_from(self.most_rows).unwrap_or(i64::MAX).max(1);
+        let most = MOST / i128::try_from(self.most_rows).unwrap_or(i128::MAX).max(1);
         if self.constants.integers().any(|integer| integer.checked_abs().is_none_or(|integer| integer > most)) {
             return Err(self.too_large());
         }
@@ -95,7 +105,7 @@ impl LoweringScope<'_> {
     }
 
     fn fits(&self, number: &Expr) -> bool {
-        self.range(number).is_some_and(|range| range.low >= -i128::from(MOST) && range.high <= i128::from(MOST))
+        self.range(number).is_some_and(|range| range.low >= -MOST && range.high <= MOST)
     }
 
     fn too_large(&self) -> Unexportable {
@@ -131,7 +141,7 @@ impl LoweringScope<'_> {
     }
 }
 
-fn shifted(term: Term, distance: i64) -> Term {
+fn shifted(term: Term, distance: i128) -> Term {
     let by = |operator| Term::Arithmetic(operator, Box::new(term.clone()), Box::new(Term::Amount(distance.abs())));
     match distance {
         0 => term,

@@ -11,6 +11,7 @@ use super::machine::{Claim, Machine, Param, Procedure, ReservedIdents, RowTable}
 use super::rules;
 use super::source::Source;
 use super::symbolic::{RowRef, RowSelector, Symbolic, Term, When};
+use crate::ir::TypeOrigin;
 use crate::ir::{Bound, Command, EntityId, Literal, Name, State, System};
 use crate::print::Printer;
 use std::collections::BTreeSet;
@@ -31,6 +32,13 @@ pub(super) struct MachineBuilder<'a> {
 
 impl Machine {
     pub(super) fn new(system: &System, bound: usize, with_rules: bool, naming: Naming) -> Result<Self, Unexportable> {
+        if let Some(def) = system.types.iter().find(|def| matches!(def.origin, TypeOrigin::Array | TypeOrigin::Enum(_)))
+        {
+            return Err(Unexportable::new(
+                def.name.text.clone(),
+                "an array or an enum with data has no counterpart in an export",
+            ));
+        }
         let source = &Source::new(system)?;
         let system = &source.system;
 

@@ -110,7 +110,7 @@ impl MachineBuilder<'_> {
     ) -> Result<(), Unexportable> {
         let RowSelector::Named(key) = &row.which else { return Ok(()) };
         let keys = &self.tables[row.table].keys;
-        let is_key = |term: &Term| keys.iter().any(|key| i64::try_from(key.code).ok() == term.code());
+        let is_key = |term: &Term| keys.iter().any(|key| i128::try_from(key.code).ok() == term.code());
         let fits = match &**key {
             // An absent input refers to no row.
             Term::Param(index) => params[*index].values.iter().all(|value| *value == Term::Absent || is_key(value)),

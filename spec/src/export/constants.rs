@@ -33,7 +33,7 @@ pub struct Constant {
     /// The value as declared.
     pub meaning: String,
     /// The integer, if the value is one.
-    pub integer: Option<i64>,
+    pub integer: Option<i128>,
 }
 
 impl Constant {
@@ -77,7 +77,7 @@ impl<'a> Constants<'a> {
     }
 
     /// The smallest integer.
-    pub(super) fn first_integer(&self) -> Option<i64> {
+    pub(super) fn first_integer(&self) -> Option<i128> {
         self.integers().next()
     }
 
@@ -134,12 +134,12 @@ impl<'a> Constants<'a> {
     }
 
     /// All integers.
-    pub(super) fn integers(&self) -> impl Iterator<Item = i64> {
+    pub(super) fn integers(&self) -> impl Iterator<Item = i128> {
         self.named.get(&Sort::Int).into_iter().flatten().filter_map(|constant| constant.integer)
     }
 
     /// All texts, each with its number of characters.
-    pub(super) fn texts(&self) -> impl Iterator<Item = (&Literal, i64)> {
+    pub(super) fn texts(&self) -> impl Iterator<Item = (&Literal, i128)> {
         self.literals.get(&Sort::Text).into_iter().flatten().filter_map(|literal| match literal {
             Literal::Text(text) => Some((literal, IntRange::length_of(text))),
             _ => None,
@@ -157,21 +157,19 @@ fn computed_integers(
     system: &System,
     bound: &Bound,
     constants: &[Literal],
-) -> Result<Option<RangeInclusive<i64>>, Unexportable> {
+) -> Result<Option<RangeInclusive<i128>>, Unexportable> {
     let integer = |literal: &Literal| if let Literal::Int(value) = literal { Some(Range::only(*value)) } else { None };
     let constants = constants.iter().filter_map(integer).reduce(Range::and).unwrap_or(Range::only(0));
     let Some(all) = stored_numbers(system, bound, constants, MAX_INTEGERS) else { return Ok(None) };
 
-    match (i64::try_from(all.low), i64::try_from(all.high)) {
-        (Ok(low), Ok(high)) if all.high - all.low < MAX_INTEGERS => Ok(Some(low..=high)),
-        _ => {
-            let words = format!(
-                "the commands compute more than {MAX_INTEGERS} different integers within the bound: limit them by \
-                 guards, or give the bound numbers that are closer together"
-            );
-            Err(Unexportable::new(system.name.text.clone(), words))
-        }
+    if all.high.saturating_sub(all.low) < MAX_INTEGERS {
+        return Ok(Some(all.low..=all.high));
     }
+    let words = format!(
+        "the commands compute more than {MAX_INTEGERS} different integers within the bound: limit them by \
+                 guards, or give the bound numbers that are closer together"
+    );
+    Err(Unexportable::new(system.name.text.clone(), words))
 }
 
 fn sort(literal: &Literal) -> Sort {

@@ -96,7 +96,7 @@ impl LoweringScope<'_> {
     }
 
     pub(super) fn edited(&self, list: &ValueExpr, edits: &[(ListEdit, ValueExpr)]) -> Result<Symbolic, Unexportable> {
-        let mut columns = if let ValueExpr::Path(path) = list { self.path(path)?.columns() } else { Vec::new() };
+        let mut columns = if matches!(list, ValueExpr::Literal(_)) { Vec::new() } else { self.source(list)?.columns() };
         for (index, (edit, element)) in edits.iter().enumerate() {
             let Symbolic::Single(element) = self.source(element)? else {
                 return Err(self.refuse("a list of records or of lists"));

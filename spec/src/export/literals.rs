@@ -54,7 +54,9 @@ fn outcome_literals(outcome: &Outcome, found: &mut impl FnMut(&Literal)) {
 fn source(value: &ValueExpr, found: &mut impl FnMut(&Literal)) {
     match value {
         ValueExpr::Literal(literal) => scalars(literal, found),
-        ValueExpr::Record(..) | ValueExpr::List(..) => value.parts().into_iter().for_each(|part| source(part, found)),
+        ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Retained(_) | ValueExpr::If(_) => {
+            value.parts().into_iter().for_each(|part| source(part, found));
+        }
         ValueExpr::Number(computed) => {
             expr(computed, found);
             if computed.is_condition() {

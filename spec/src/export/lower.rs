@@ -72,7 +72,12 @@ impl LoweringScope<'_> {
             }
             Expr::Elements(elements) => self.test_elements(elements)?,
             Expr::Unique(path, rows) => self.unique(path, rows)?,
-            Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => {
+            Expr::Position(_)
+            | Expr::Count(_)
+            | Expr::Sum(..)
+            | Expr::Arithmetic(..)
+            | Expr::Convert(..)
+            | Expr::Time(_) => {
                 return Err(self.refuse("a number as a condition"));
             }
             Expr::Record(..) => return Err(self.refuse("a record as a condition")),
@@ -94,6 +99,12 @@ impl LoweringScope<'_> {
             }
             ValueExpr::Number(number) => Symbolic::Single(self.ordinal(number)?),
             ValueExpr::List(list, edits) => self.edited(list, edits)?,
+            ValueExpr::If(choice) => Symbolic::choose(
+                &self.test(choice.condition())?,
+                self.source(&choice.then)?,
+                self.source(&choice.otherwise)?,
+            ),
+            ValueExpr::Retained(_) => return Err(self.refuse("`retain` or `pop` on a list")),
             ValueExpr::Absent => Symbolic::Nothing,
         })
     }

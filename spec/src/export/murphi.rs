@@ -212,7 +212,7 @@ fn rule(machine: &Machine, procedure: &Procedure) -> String {
     let mut arguments = vec![machine.reserved.row.clone()];
     for param in &procedure.params {
         let name = &param.column.name;
-        let codes: Vec<i64> = param.values.iter().filter_map(Term::code).collect();
+        let codes: Vec<i128> = param.values.iter().filter_map(Term::code).collect();
         let (low, high) = (codes.iter().min().unwrap_or(&0), codes.iter().max().unwrap_or(&0));
         sets.push(format!("{name}: {low}..{high}"));
         left_out.extend((*low..*high).filter(|code| !codes.contains(code)).map(|code| format!("{name} != {code}")));

@@ -1,5 +1,6 @@
 //! JSON Schema of the wire format. It is as strict as the decoders, except for the points listed in `docs/reference/exports.md`.
 
+use crate::ir::Variant;
 use crate::ir::{
     Command, Entity, Fact, Facts, Field, IntRange, IntSet, Known, KnownType, Limit, Payload, Presence, RustType, Slot,
     StateId, System, Type, TypeDef, TypeKind, View,
@@ -46,8 +47,8 @@ impl Schema<'_> {
     pub(super) fn definitions(&self) -> Map<String, Value> {
         let Self { system, .. } = self;
         let mut defs = Map::new();
-        for def in &system.types {
-            defs.insert(format!("type.{}", def.name), documented(self.definition(def), &def.description()));
+        for (ty, def) in system.named_types() {
+            defs.insert(format!("type.{}", def.name), documented(self.definition(&ty, def), &def.description()));
         }
         for entity in &system.entities {
             defs.insert(format!("row.{}", entity.name), documented(self.row(entity), &entity.docs));
@@ -71,8 +72,11 @@ impl Schema<'_> {
         self.used_for == SchemaUse::Request && self.system.contains_tenant(ty) && !self.system.is_tenant(ty)
     }
 
-    pub(super) fn definition(&self, def: &TypeDef) -> Value {
+    pub(super) fn definition(&self, ty: &Type, def: &TypeDef) -> Value {
         match &def.kind {
+            _ if let Some(variants) = self.system.variants(ty) => {
+                json!({ "anyOf": variants.iter().map(|it| self.variant(it)).collect::<Vec<_>>() })
+            }
             TypeKind::Newtype(_, Limit::Length(length)) => limited_text(*length),
             _ if let Some(rust) = &def.rust => rust_type(rust),
             TypeKind::Newtype(_, Limit::Range(IntRange { low, high }) | Limit::Duration(IntRange { low, high })) => {
@@ -87,6 +91,15 @@ impl Schema<'_> {
         }
     }
 
+    fn variant(&self, variant: &Variant) -> Value {
+        let name = variant.name.as_str();
+        match variant.only_field() {
+            _ if variant.fields.is_empty() => documented(json!({ "enum": [name] }), &variant.docs),
+            Some(field) => named(name, self.ty(&field.ty), &variant.docs),
+            None => named(name, self.object(variant.fields.iter(), None), &variant.docs),
+        }
+    }
+
     pub(super) fn ty(&self, ty: &Type) -> Value {
         match ty {
             Type::Bool => json!({ "type": "boolean" }),
@@ -97,6 +110,9 @@ impl Schema<'_> {
             Type::List(item) => json!({ "type": "array", "items": self.ty(item) }),
             Type::Set(item) => json!({ "type": "array", "items": self.ty(item), "uniqueItems": true }),
             Type::Ref(entity) => self.ty(self.system.identity(*entity)),
+            Type::Named(_) if let Some((item, length)) = self.system.array(ty) => {
+                json!({ "type": "array", "items": self.ty(item), "minItems": length, "maxItems": length })
+            }
             Type::Named(id) => {
                 let kind = if self.lacks_tenant(ty) { "request" } else { "type" };
                 self.reference(&format!("{kind}.{}", self.system.type_def(*id).name))
@@ -272,7 +288,7 @@ pub(super) fn documented(mut schema: Value, docs: &str) -> Value {
 }
 
 fn integers(set: &IntSet) -> Value {
-    let range = |(low, high): &(i64, i64)| json!({ "type": "integer", "minimum": low, "maximum": high });
+    let range = |(low, high): &(i128, i128)| json!({ "type": "integer", "minimum": low, "maximum": high });
     match set.ranges.as_slice() {
         [one] => range(one),
         ranges => json!({ "anyOf": ranges.iter().map(range).collect::<Vec<_>>() }),

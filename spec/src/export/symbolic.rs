@@ -50,7 +50,7 @@ pub enum Term {
     /// use ordinals.
     Integer(Box<Term>),
     /// An integer constant.
-    Amount(i64),
+    Amount(i128),
     /// A count or a sum.
     Sum(Box<Sum>),
     /// An operation on two integers.
@@ -87,11 +87,11 @@ impl Term {
     }
 
     /// The value of the term, if it is constant.
-    pub(super) fn code(&self) -> Option<i64> {
+    pub(super) fn code(&self) -> Option<i128> {
         match self {
             Self::Absent => Some(0),
             Self::There => Some(1),
-            Self::Constant(_, code) => i64::try_from(*code).ok(),
+            Self::Constant(_, code) => i128::try_from(*code).ok(),
             Self::Amount(amount) => Some(*amount),
             Self::Param(_)
             | Self::Cell(..)
@@ -277,7 +277,7 @@ impl Symbolic {
         })
     }
 
-    fn choose(test: &Test, yes: Self, no: Self) -> Self {
+    pub(super) fn choose(test: &Test, yes: Self, no: Self) -> Self {
         let parts = yes.paired_parts(&no);
         match (Term::choose(test.clone(), yes.presence(), no.presence()), parts) {
             (Term::Absent, _) => Self::Nothing,

@@ -74,6 +74,7 @@ pub(super) trait TargetLanguage {
     fn arithmetic(&self, operator: Arithmetic, left: &str, right: &str) -> String {
         match operator {
             Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul => format!("({left} {} {right})", operator.symbol()),
+            Arithmetic::Bits(..) => unreachable!("an export declines operations on bits"),
             Arithmetic::Rem => format!("((({left} % {right}) + {right}) % {right})"),
             Arithmetic::Div => {
                 format!("(({left} - {}) {} {right})", self.arithmetic(Arithmetic::Rem, left, right), self.division())
@@ -133,7 +134,7 @@ pub(super) trait TargetLanguage {
     ) -> String {
         let keys = &self.machine().tables[table].keys;
         if let Some(code) = key.code() {
-            return keys.iter().position(|it| i64::try_from(it.code) == Ok(code)).map_or(otherwise.to_owned(), of);
+            return keys.iter().position(|it| i128::try_from(it.code) == Ok(code)).map_or(otherwise.to_owned(), of);
         }
         if let Term::If(test, yes, no) = key {
             let [yes, no] = [yes, no].map(|key| self.by_key(table, key, bound, otherwise, of));

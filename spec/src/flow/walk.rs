@@ -131,6 +131,14 @@ impl FlowWalk<'_> {
 
         let cause = CopyCause::Value(value);
         match value {
+            ValueExpr::If(choice) => {
+                self.condition(choice.condition(), scope);
+                choice.branches().into_iter().for_each(|branch| self.write(target, branch, scope));
+            }
+            ValueExpr::Retained(retained) => {
+                self.value(retained.count(), scope);
+                self.write(target, retained.list(), scope);
+            }
             ValueExpr::Absent => {}
             ValueExpr::Literal(literal) => self.copy(target, &Expr::Literal(literal.clone()), cause, scope),
             ValueExpr::Path(path) => self.copy(target, &Expr::Path(path.clone()), cause, scope),
@@ -182,7 +190,7 @@ impl FlowWalk<'_> {
     /// Walks through an expression. What becomes of its value is left to the caller.
     pub fn value(&mut self, expr: &Expr, scope: &FlowScope<'_>) {
         match expr {
-            Expr::Literal(_) | Expr::Gone => {}
+            Expr::Literal(_) | Expr::Position(_) | Expr::Gone => {}
             Expr::Path(Path { root, .. }) | Expr::In(root, _) | Expr::Exists(root, _) => self.root(root, scope),
             Expr::Is(path, _) => {
                 self.root(&path.root, scope);

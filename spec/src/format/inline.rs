@@ -3,7 +3,11 @@
 use super::node::{SyntaxKind, SyntaxNode};
 
 /// Keywords after which a parenthesis is not an argument list.
-const KEYWORDS: [&str; 16] = [
+const KEYWORDS: [&str; 20] = [
+    "let",
+    "match",
+    "else",
+    "return",
     "when",
     "if",
     "implies",
@@ -49,6 +53,14 @@ pub(super) struct Spaces<'n, 't> {
     nodes: &'n [SyntaxNode<'t>],
     /// For each node: true if it is the `<` or `>` of a type.
     angles: Vec<bool>,
+    /// For each node: its part in a closure, if it is one of its `|`.
+    bars: Vec<Option<Bar>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Bar {
+    Opens,
+    Closes,
 }
 
 impl<'n, 't> Spaces<'n, 't> {
@@ -63,11 +75,17 @@ impl<'n, 't> Spaces<'n, 't> {
                         (angles[start], angles[index]) = (true, true);
                     }
                 }
-                SyntaxKind::Word(_) | SyntaxKind::Operator("," | "?" | "::") => {}
+                SyntaxKind::Operator(">>") if let [.., outer, inner] = open[..] => {
+                    for angle in [outer, inner, index] {
+                        angles[angle] = true;
+                    }
+                    open.truncate(open.len() - 2);
+                }
+                SyntaxKind::Word(_) | SyntaxKind::Operator("," | "?" | "::") | SyntaxKind::Group("[", ..) => {}
                 _ => open.clear(),
             }
         }
-        Self { nodes, angles }
+        Self { nodes, angles, bars: closure_bars(nodes) }
     }
 
     /// Returns true if a space precedes this node.
@@ -79,21 +97,41 @@ impl<'n, 't> Spaces<'n, 't> {
     /// Returns true if no space can follow this node.
     fn binds_right(&self, index: usize) -> bool {
         match self.nodes[index].kind {
-            SyntaxKind::Operator("." | ".." | "..=" | "::" | "!" | "&") => true,
-            SyntaxKind::Operator("-") => !index.checked_sub(1).is_some_and(|left| is_operand(&self.nodes[left])),
+            SyntaxKind::Operator("..") => !self
+                .nodes
+                .get(index + 1)
+                .is_some_and(|next| next.is_operator("|") || next.is_operator("=>") || next.is_word("if")),
+            SyntaxKind::Operator("." | "..=" | "::" | "!") => true,
+            SyntaxKind::Operator("|") => self.bars[index] == Some(Bar::Opens),
+            SyntaxKind::Operator("-" | "&" | "&&" | "*") => self.is_prefix(index),
             SyntaxKind::Operator("<") => self.angles[index],
             _ => false,
         }
+    }
+
+    /// Returns true if an operator has no operand on its left.
+    fn is_prefix(&self, index: usize) -> bool {
+        let Some(left) = index.checked_sub(1) else { return !self.nodes[index].is_operator("&&") };
+        // A line of a long condition can begin with `&&`.
+        if self.nodes[index].is_operator("&&") {
+            return self.bars[left] == Some(Bar::Opens);
+        }
+        !is_operand(&self.nodes[left]) && self.nodes[left].group("{").is_none()
     }
 
     /// Returns true if no space can precede this node.
     fn binds_left(&self, index: usize) -> bool {
         let left = &self.nodes[index - 1].kind;
         match &self.nodes[index].kind {
-            SyntaxKind::Operator("," | ";" | ":" | "?" | "." | ".." | "..=" | "::") => true,
-            SyntaxKind::Operator("!") => matches!(left, SyntaxKind::Word("matches")),
-            SyntaxKind::Operator("<" | ">") => self.angles[index],
-            SyntaxKind::Group("[", ..) => matches!(left, SyntaxKind::Word(word) if *word != "like"),
+            SyntaxKind::Operator("," | ";" | ":" | "?" | "." | "::") => true,
+            SyntaxKind::Operator(".." | "..=") => !matches!(left, SyntaxKind::Operator(_)),
+            SyntaxKind::Operator("!") => matches!(left, SyntaxKind::Word("matches" | "vec" | "unreachable" | "panic")),
+            SyntaxKind::Operator("<" | ">" | ">>") => self.angles[index],
+            SyntaxKind::Operator("|") => self.bars[index] == Some(Bar::Closes),
+            SyntaxKind::Group("[", ..) => {
+                !matches!(left, SyntaxKind::Word("like" | "match" | "return" | "if"))
+                    && matches!(left, SyntaxKind::Word(_) | SyntaxKind::Group("(" | "[", ..))
+            }
             SyntaxKind::Group("(", ..) => match left {
                 SyntaxKind::Word(word) => !KEYWORDS.contains(word),
                 _ => false,
@@ -108,6 +146,19 @@ impl<'n, 't> Spaces<'n, 't> {
         let is_set = matches!(before, Some(SyntaxKind::Word("in" | "within") | SyntaxKind::Operator(":" | "->")));
         matches!(self.nodes[index].kind, SyntaxKind::Group("{", ..)) && !is_set
     }
+}
+
+/// Finds the bars around the parameters of closures. A closure is an argument, so it begins its brackets or follows a comma.
+fn closure_bars(nodes: &[SyntaxNode]) -> Vec<Option<Bar>> {
+    let mut is_open = false;
+    let bar = |(index, node): (usize, &SyntaxNode)| {
+        if !node.is_operator("|") || !(is_open || index == 0 || nodes[index - 1].is_operator(",")) {
+            return None;
+        }
+        is_open = !is_open;
+        Some(if is_open { Bar::Opens } else { Bar::Closes })
+    };
+    nodes.iter().enumerate().map(bar).collect()
 }
 
 /// Returns true if a number may end with this node, so that a minus after it subtracts.

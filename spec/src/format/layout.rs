@@ -28,6 +28,11 @@ pub(super) fn block(nodes: &[SyntaxNode], indent: usize, ends: Ends) -> String {
         }
         let body = match ends {
             Ends::Items => item(statement.body, indent),
+            _ if ends != Ends::Items
+                && let Some(text) = with_open_match(statement.body, indent) =>
+            {
+                text
+            }
             Ends::Members => aligned.outcome(statement.body).unwrap_or_else(|| member(statement.body, indent)),
             Ends::Elements => inline(statement.body).unwrap_or_else(|| with_comments(statement.body, indent)),
         };
@@ -62,7 +67,9 @@ fn item(nodes: &[SyntaxNode], indent: usize) -> String {
     let is_member = nodes[0].is_word("states") || header.iter().any(|node| node.is_operator(":"));
     let (Some(body), false) = (last.group("{"), is_member) else { return member(nodes, indent) };
     let word = header.iter().find_map(|node| if let SyntaxKind::Word(word) = node.kind { Some(word) } else { None });
-    let is_tall = word.is_some_and(|word| TALL.contains(&word)) || nodes.iter().any(is_spread);
+    let is_tall = word.is_some_and(|word| TALL.contains(&word))
+        || nodes.iter().any(is_spread)
+        || (word == Some("fn") && body.iter().any(is_spread));
     if let Some(line) = inline(nodes).filter(|line| fits(line, indent) && (!is_tall || body.is_empty())) {
         return line;
     }
@@ -79,6 +86,23 @@ fn item(nodes: &[SyntaxNode], indent: usize) -> String {
         _ => " ".to_owned(),
     };
     format!("{}{gap}{}{behind}", signature(header, indent), opened(last, indent, ends))
+}
+
+/// Formats a statement of a function with a line for each arm of its `match`, if that is too long or ends with a comma.
+fn with_open_match(nodes: &[SyntaxNode], indent: usize) -> Option<String> {
+    let keyword = nodes.iter().position(|node| node.is_word("match"))?;
+    let arms = keyword + nodes[keyword..].iter().position(|node| node.group("{").is_some())?;
+    let is_outcome = nodes[..keyword].iter().any(|node| node.is_word("when") || node.is_word("otherwise"));
+    if is_outcome || (!is_spread(&nodes[arms]) && inline(nodes).is_some_and(|line| fits(&line, indent))) {
+        return None;
+    }
+    let gap = if arms + 1 < nodes.len() && Spaces::new(nodes).before(arms + 1) { " " } else { "" };
+    Some(format!(
+        "{} {}{gap}{}",
+        inline(&nodes[..arms])?,
+        opened(&nodes[arms], indent, Ends::Elements),
+        inline(&nodes[arms + 1..])?
+    ))
 }
 
 /// Formats a bracket over several lines.

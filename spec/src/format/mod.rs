@@ -15,6 +15,7 @@ mod outcome;
 mod statement;
 
 use crate::code::Code;
+use crate::ir::PointerWidth;
 use crate::parse::parse;
 use crate::source::{self, LexError};
 use crate::{Analysis, Diagnostic, Sink, Spans, declare};
@@ -82,7 +83,7 @@ fn check_syntax(tokens: &TokenStream) -> Result<(), FormatError> {
     let is_syntax_error = |problem: &Diagnostic| matches!(problem.code, Code::Syntax | Code::NestingTooDeep);
     // Parsing suffices for a correct text, and the analysis takes much longer.
     let sink = Sink::default();
-    parse(tokens.clone(), &Spans::default(), &sink);
+    parse(tokens.clone(), PointerWidth::Wide, &Spans::default(), &sink);
     if !sink.into_diagnostics().iter().any(is_syntax_error) {
         return Ok(());
     }

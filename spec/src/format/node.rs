@@ -27,8 +27,10 @@ pub(super) enum SyntaxKind<'t> {
 }
 
 /// Operators with several characters.
-const OPERATORS: [&str; 16] =
-    ["+=", "-=", "*=", "/=", "%=", "..=", "..", "==", "!=", "<=", ">=", "=>", "->", "&&", "||", "::"];
+const OPERATORS: [&str; 23] = [
+    "<<=", ">>=", "<<", ">>", "|=", "&=", "^=", "+=", "-=", "*=", "/=", "%=", "..=", "..", "==", "!=", "<=", ">=",
+    "=>", "->", "&&", "||", "::",
+];
 
 impl<'t> SyntaxNode<'t> {
     /// Returns true if the node is this operator.

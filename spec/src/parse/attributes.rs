@@ -77,6 +77,8 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
                 rust.derives.push(rust_path(&mut piece)?);
                 piece.finish()?;
             }
+        } else if inside.peek_word("cfg") || inside.peek_word("cfg_attr") {
+            return Err(super::unsupported::configuration(inside.location()).into());
         } else {
             return Err(inside.expected("`allow`, `derive`, `sealed` or documentation").into());
         }

@@ -37,7 +37,7 @@ struct Binding {
     name: Name,
     tokens: Vec<TokenTree>,
     end: End,
-    is_condition: bool,
+
     is_used: Cell<bool>,
 }
 
@@ -70,7 +70,7 @@ impl Bindings {
     }
 }
 
-fn taken(name: &Name, first: &Name, owner: &str) -> Parsed<()> {
+pub(super) fn taken(name: &Name, first: &Name, owner: &str) -> Parsed<()> {
     let problem = Diagnostic::new(Code::DuplicateName, name.at, format!("`{name}` is already the name of {owner}"));
     Err(problem.related(first.at, "the first one").help("choose another name").into())
 }
@@ -103,8 +103,8 @@ pub(super) fn let_(cursor: &mut Cursor<'_>, attributes: Attributes, inputs: &[Fi
     }
 
     let text = source_text(&tokens).unwrap_or_else(|| TokenStream::from_iter(tokens.clone()).to_string());
-    let is_condition = !matches!(value, ConditionDecl::Operand(_));
-    let binding = Binding { name: name.clone(), tokens, end: cursor.end.clone(), is_condition, is_used: false.into() };
+
+    let binding = Binding { name: name.clone(), tokens, end: cursor.end.clone(), is_used: false.into() };
     bindings.declared.borrow_mut().insert(name.as_str(), binding.into());
     Ok(LetDecl { attributes, name, value, text })
 }
@@ -153,8 +153,13 @@ pub(super) fn end_command(parser: &Parser<'_>, is_whole: bool) {
 }
 
 fn peek(cursor: &Cursor<'_>) -> Option<Rc<Binding>> {
-    // Before these brackets, the word is a function or an entity.
-    if matches!(cursor.peek_second(), Some(TokenTree::Group(group)) if group.delimiter() != Delimiter::Brace) {
+    // Before parentheses, the word is a function. Before brackets, it is an entity if there is one.
+    let is_other = match cursor.peek_second() {
+        Some(TokenTree::Group(group)) if group.delimiter() == Delimiter::Bracket => cursor.peek_entity(),
+        Some(TokenTree::Group(group)) => group.delimiter() == Delimiter::Parenthesis,
+        _ => false,
+    };
+    if is_other {
         return None;
     }
     cursor.parser().bindings.find(cursor.peek_any_word()?.trim_start_matches("r#"))
@@ -165,13 +170,8 @@ pub(super) fn is_next(cursor: &Cursor<'_>) -> bool {
     peek(cursor).is_some()
 }
 
-/// Returns true if the name of a condition is next.
-pub(super) fn is_condition_next(cursor: &Cursor<'_>) -> bool {
-    peek(cursor).is_some_and(|binding| binding.is_condition)
-}
-
 /// Returns the expression of this name, if a `let` has it.
-pub(super) fn expand(parser: &Parser<'_>, name: &Name) -> Parsed<Option<ConditionDecl>> {
+fn expand(parser: &Parser<'_>, name: &Name) -> Parsed<Option<ConditionDecl>> {
     let bindings = &parser.bindings;
     let Some(binding) = bindings.find(&name.text) else { return Ok(None) };
     binding.is_used.set(true);
@@ -184,7 +184,7 @@ pub(super) fn expand(parser: &Parser<'_>, name: &Name) -> Parsed<Option<Conditio
     let mut cursor = Cursor::over_tokens(parser, tokens, binding.end.clone());
     let start = cursor.location();
     let user = bindings.expanding.replace(Some(binding.clone()));
-    let value = condition::condition(&mut cursor);
+    let value = parser.locals.hidden(|| condition::condition(&mut cursor));
     if user.is_none() {
         parser.constant_uses.borrow_mut().push((name.clone(), binding.name.at));
         bindings.uses.borrow_mut().push(LetUse { name: name.clone(), locations: start..cursor.location() });
@@ -198,55 +198,36 @@ pub(super) fn expand(parser: &Parser<'_>, name: &Name) -> Parsed<Option<Conditio
     Ok(Some(value))
 }
 
-/// Does the same where no condition can stand.
+/// Returns the value of a name that a pattern or a `let` binds.
 pub(super) fn expand_operand(parser: &Parser<'_>, name: &Name) -> Parsed<Option<Operand>> {
-    match expand(parser, name)? {
-        None => Ok(None),
-        Some(ConditionDecl::Operand(operand)) => Ok(Some(operand)),
-        Some(_) => {
-            let problem = Diagnostic::new(Code::TypeMismatch, name.at, format!("`{name}` is a condition, not a value"));
-            Err(problem.help("combine it with `&&`, `||` or `!`").into())
-        }
+    if let Some(value) = parser.locals.value_of(name)? {
+        return Ok(Some(value));
     }
+    Ok(expand(parser, name)?.map(|value| value.into_operand(name.at)))
 }
 
-/// The name of a condition, if one is next.
-pub(super) fn take_condition(cursor: &mut Cursor<'_>) -> Parsed<Option<ConditionDecl>> {
-    if is_condition_next(cursor) { expand(cursor.parser(), &cursor.name("a condition")?) } else { Ok(None) }
-}
-
-/// `name` or `name.a.b`, if the name of a `let` is next.
+/// The value of such a name, if one is next.
 pub(super) fn take_operand(cursor: &mut Cursor<'_>) -> Parsed<Option<Operand>> {
-    if !is_next(cursor) {
-        return Ok(None);
+    if cursor.peek_local() || is_next(cursor) {
+        expand_operand(cursor.parser(), &cursor.name("a value")?)
+    } else {
+        Ok(None)
     }
-    let Some(mut value) = expand_operand(cursor.parser(), &cursor.name("a value")?)? else { return Ok(None) };
-    while cursor.take_dot_of_field() {
-        value = field_of(value, cursor.name("a field")?)?;
-    }
-    Ok(Some(value))
 }
 
-fn field_of(value: Operand, field: Name) -> Parsed<Operand> {
-    let Operand::Path(mut path) = value else {
-        let message = format!("`{field}` cannot be read from a value that is computed or built");
-        return Err(Diagnostic::new(Code::TypeMismatch, field.at, message)
-            .help("give the part a `let` of its own")
-            .into());
-    };
-    path.names.push(field);
-    Ok(Operand::Path(path))
-}
-
-/// Does the same as [`take_operand`] where only a path can stand.
+/// Does the same where only a path can stand, and reads the fields after the name.
 pub(super) fn take_path(cursor: &mut Cursor<'_>) -> Parsed<Option<PathDecl>> {
-    let Some(binding) = peek(cursor) else { return Ok(None) };
     let at = cursor.location();
-    if let Some(Operand::Path(path)) = take_operand(cursor)? {
-        return Ok(Some(path));
+    let word = cursor.peek_any_word().unwrap_or_default();
+    let Some(value) = take_operand(cursor)? else { return Ok(None) };
+    let Operand::Path(mut path) = value else {
+        let problem = Diagnostic::new(Code::TypeMismatch, at, format!("`{word}` is computed or built"));
+        return Err(problem.help("name an input or a field here").into());
+    };
+    while cursor.take_dot_of_field() {
+        path.names.push(cursor.name("a field")?);
     }
-    let problem = Diagnostic::new(Code::TypeMismatch, at, format!("`{}` is computed or built", binding.name));
-    Err(problem.help("name an input or a field here").into())
+    Ok(Some(path))
 }
 
 /// The entity and the key of a row, if the name of a `let` is next.

@@ -129,7 +129,9 @@ fn constant(cursor: &mut Cursor<'_>) -> Parsed<ConstantDecl> {
     let body = cursor.group(Delimiter::Brace, "`{` and the fields")?;
     let fields = parser.parse_each(Cursor::inside(parser, &body).split(','), |piece| {
         let field = piece.name("a field")?;
-        piece.punct("=")?;
+        if piece.take_assignment().is_none() {
+            return Err(piece.expected("`=`").into());
+        }
         let value = if piece.take_word("none").is_some() { None } else { Some(parser.nested(piece, constant)?) };
         Ok((field, value))
     });

@@ -4,10 +4,13 @@ mod foreign;
 
 use super::attributes::attributes;
 use super::cursor::Cursor;
-use super::{Parsed, bindings, condition, entity, impossible, methods, operand, types, unknown_word};
+use super::recovery::is_punct;
+use super::{
+    Parsed, bindings, condition, control, entity, impossible, methods, operand, types, unknown_word, unsupported,
+};
 use crate::ast::{
-    AlsoDecl, AssignDecl, Attributes, CommandDecl, ConditionDecl, DueDecl, EffectDecl, KeyDecl, Operand, OutcomeDecl,
-    PathDecl, TargetDecl, ValueDecl,
+    AlsoDecl, AssignDecl, Attributes, CommandDecl, CompoundForm, ConditionDecl, DueDecl, EffectDecl, KeyDecl, Operand,
+    OutcomeDecl, PathDecl, Selector, TargetDecl, ValueDecl,
 };
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
@@ -21,6 +24,7 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     let before = cursor.parser().problems();
     let name = cursor.name("a command")?;
     let inputs = types::fields(cursor, Delimiter::Parenthesis)?;
+    cursor.parser().begin_part(cursor.rest(), &inputs);
 
     cursor.word("on")?;
     let entity = cursor.name("the entity it addresses")?;
@@ -48,9 +52,9 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
     for mut piece in Cursor::inside(parser, &body).split(';') {
         let parsed = self::attributes(&mut piece).and_then(|attributes| {
             if bindings::starts_let(&piece) {
-                lets.push(bindings::let_(&mut piece, attributes, &inputs)?);
+                lets.push(parser.locals.scoped(|| bindings::let_(&mut piece, attributes, &inputs))?);
             } else {
-                outcomes.push(outcome(&mut piece, attributes)?);
+                outcomes.push(parser.locals.scoped(|| outcome(&mut piece, attributes))?);
             }
             Ok(())
         });
@@ -83,7 +87,9 @@ pub(super) fn by(cursor: &mut Cursor<'_>, what: &str) -> Parsed<Vec<Name>> {
 fn due(cursor: &mut Cursor<'_>) -> Parsed<Option<DueDecl>> {
     let Some(at) = cursor.take_word("due") else { return Ok(None) };
     let instant = operand::operand(cursor)?;
-    let condition = cursor.take_word("when").map(|_| condition::condition(cursor)).transpose()?;
+    let parser = cursor.parser();
+    let condition =
+        cursor.take_word("when").map(|_| parser.locals.scoped(|| condition::condition(cursor))).transpose()?;
     Ok(Some(DueDecl { at, instant, condition }))
 }
 
@@ -154,7 +160,7 @@ fn guard(cursor: &mut Cursor<'_>) -> Parsed<(Option<ConditionDecl>, SpanId)> {
     let otherwise = cursor.take_word("otherwise").or_else(|| cursor.take_foreign_word(&["else"], "otherwise"));
     let guard = if let Some(at) = otherwise {
         (None, at)
-    } else if cursor.take_word("when").or_else(|| cursor.take_foreign_word(&["if", "where"], "when")).is_some() {
+    } else if take_when(cursor) {
         let at = cursor.location();
         (Some(condition::condition(cursor)?), at)
     } else {
@@ -165,6 +171,15 @@ fn guard(cursor: &mut Cursor<'_>) -> Parsed<(Option<ConditionDecl>, SpanId)> {
         cursor.punct("=>")?;
     }
     Ok(guard)
+}
+
+/// Consumes the `when` or the `if` before a guard.
+pub(super) fn take_when(cursor: &mut Cursor<'_>) -> bool {
+    cursor
+        .take_word("when")
+        .or_else(|| cursor.take_word("if"))
+        .or_else(|| cursor.take_foreign_word(&["where"], "when"))
+        .is_some()
 }
 
 /// One effect. `row` is how a value reads the row that the effect changes.
@@ -187,7 +202,7 @@ pub(super) fn effect(cursor: &mut Cursor<'_>, row: &PathDecl) -> Parsed<EffectDe
             EffectDecl::Clear(at, entity::names(&mut Cursor::inside(cursor.parser(), &body), "a field"))
         }
         "emit" => EffectDecl::Emit(at, cursor.name("a declared event")?, optional_values(cursor)?),
-        "also" => EffectDecl::Also(at, also(cursor)?),
+        "also" => EffectDecl::Also(at, cursor.parser().locals.scoped(|| also(cursor))?),
         "reject" => EffectDecl::Reject(at, cursor.name("a declared error")?, optional_values(cursor)?),
         "impossible" => return Err(impossible::misplaced(at).into()),
         _ => {
@@ -207,9 +222,10 @@ fn also(cursor: &mut Cursor<'_>) -> Parsed<AlsoDecl> {
         (condition::entity_only(&entity)?, TargetDecl::Each(row, condition))
     } else {
         let (entity, key) = other_row(cursor)?;
-        match cursor.take_word("when").or_else(|| cursor.take_foreign_word(&["if", "where"], "when")) {
-            Some(_) => (entity, TargetDecl::OneIf(key, condition::condition(cursor)?)),
-            None => (entity, TargetDecl::One(key)),
+        if take_when(cursor) {
+            (entity, TargetDecl::OneIf(key, condition::condition(cursor)?))
+        } else {
+            (entity, TargetDecl::One(key))
         }
     };
     let body = cursor.group(Delimiter::Brace, "`{` and what becomes of the row")?;
@@ -251,83 +267,113 @@ pub(super) fn values(cursor: &mut Cursor<'_>, row: Option<&PathDecl>) -> Parsed<
     let body = cursor.group(Delimiter::Brace, "`{` and the fields")?;
     let parser = cursor.parser();
     Ok(parser.parse_each(Cursor::inside(parser, &body).split_fields(), |piece| {
-        let field = piece.name("a field")?;
-        if let Some(row) = row
-            && let Some(value) = foreign::compound_assignment(piece, row, &field)?
-        {
-            return Ok(AssignDecl { field, value: Some(value.into()) });
+        unsupported::refuse_record_update(piece)?;
+        let is_own_row = row.is_some_and(|row| row.names[0].text == "self");
+        if is_own_row && piece.is_followed_by('.') && piece.take_word("self").is_some() {
+            piece.punct(".")?;
         }
-        let value = match piece.take_assignment() {
-            Some(_) if is_condition(piece.rest()) || bindings::is_condition_next(piece) => {
-                Some(ValueDecl::Condition(piece.location(), condition::condition(piece)?))
+        let field = piece.name("a field")?;
+        let value = match row {
+            Some(row) if let Some(value) = change(piece, Operand::Path(row.clone().field(&field)))? => {
+                Some(value.into())
             }
-            Some(_) => Some(value(piece)?),
-            None => bindings::expand(parser, &field)?.map(|named| match named {
-                ConditionDecl::Operand(operand) => operand.into(),
-                condition => ValueDecl::Condition(field.at, condition),
-            }),
+            _ if piece.take_assignment().is_some() => Some(value(piece)?),
+            _ => bindings::expand_operand(parser, &field)?.map(ValueDecl::from),
         };
         Ok(AssignDecl { field, value })
     }))
 }
 
-/// Returns true if the tokens of a value have an operator of conditions. Its words can also be names: of a field after a
-/// dot, of a row before one, or of a variant that stands alone.
-pub(super) fn is_condition(tokens: &[TokenTree]) -> bool {
-    if let [TokenTree::Group(group)] = tokens {
-        let inside: Vec<TokenTree> = group.stream().into_iter().collect();
-        return group.delimiter() == Delimiter::Parenthesis && is_condition(&inside);
+/// `+= 1`, `[i] = a` or `.push(a)` after a field, if such a change is next. Returns the new value.
+fn change(cursor: &mut Cursor<'_>, old: Operand) -> Parsed<Option<Operand>> {
+    if cursor.peek_method() {
+        return methods::calls(cursor, old).map(Some);
     }
-    tokens.iter().enumerate().any(|(index, token)| match (token, tokens.get(index + 1)) {
-        (TokenTree::Punct(dot), Some(TokenTree::Ident(word))) if dot.as_char() == '.' => {
-            methods::is_test(word) && matches!(tokens.get(index + 2), Some(TokenTree::Group(_)))
-        }
-        (TokenTree::Punct(punct), _) => "=<>!&|".contains(punct.as_char()),
-        (TokenTree::Ident(word), Some(TokenTree::Ident(_))) => ["is", "in", "implies"].iter().any(|it| word == it),
-        // At the start or after an operator, this would be the conversion to a type of that name.
-        (TokenTree::Ident(word), Some(TokenTree::Group(_))) if word == "implies" => {
-            matches!(tokens[..index].last(), Some(TokenTree::Ident(_) | TokenTree::Group(_)))
-        }
-        (TokenTree::Ident(word), Some(TokenTree::Group(states))) => {
-            word == "in" && index > 0 && states.delimiter() == Delimiter::Brace
-        }
-        _ => false,
-    })
+    let at = cursor.location();
+    let Some(brackets) = cursor.take_group(Delimiter::Bracket) else {
+        return operand::compound_assignment(cursor, &old);
+    };
+    let index = methods::index(cursor, &brackets)?;
+    let old_element = old.clone().part(at, Selector::Index(index.clone()));
+    let element = match cursor.parser().nested(cursor, |cursor| change(cursor, old_element))? {
+        Some(element) => element,
+        None => cursor.punct("=").and_then(|at| Ok(value(cursor)?.into_operand(at)))?,
+    };
+    Ok(Some(CompoundForm::Replaced { array: old, index, element }.at(at)))
 }
 
-/// `{ a, b = input.c }`, `[a, b]`, `append(list, a)`, `none` or an operand
+/// `{ a, b = input.c }`, `none`, a condition or an operand
 pub(super) fn value(cursor: &mut Cursor<'_>) -> Parsed<ValueDecl> {
     let at = cursor.location();
-    if cursor.take_word("none").is_some() {
+    if !cursor.peek_local() && cursor.take_word("none").is_some() {
         return Ok(ValueDecl::None(at));
     }
-    if let Some(empty) = foreign::empty_value(cursor) {
-        return Ok(empty);
-    }
-    if cursor.peek_group(Delimiter::Brace) || cursor.peek_record() {
+    let is_variant = cursor.peek_any_word().is_some_and(|word| cursor.parser().is_variant_with_data(&word));
+    let is_named_record = cursor.peek_record() && !is_variant && cursor.rest().len() == 2;
+    if is_named_record || (cursor.peek_group(Delimiter::Brace) && !control::is_block_next(cursor)) {
+        super::unsupported::refuse_expression(cursor)?;
         let name = if cursor.peek_record() { Some(cursor.name("a record")?) } else { None };
         return Ok(ValueDecl::Record(at, name, cursor.parser().nested(cursor, |cursor| values(cursor, None))?));
     }
-    let parser = cursor.parser();
-    if let Some(group) = cursor.take_group(Delimiter::Bracket) {
-        let items = parser
-            .nested(&mut Cursor::inside(parser, &group), |inside| Ok(parser.parse_each(inside.split(','), value)))?;
-        return Ok(ValueDecl::List(at, items));
+
+    // A word of conditions that stands alone is a variant.
+    if cursor.rest().len() == 1 && !cursor.peek_group(Delimiter::Parenthesis) {
+        return Ok(operand::operand(cursor)?.into());
     }
-    let Some(edit) = edit(cursor) else { return Ok(operand::operand(cursor)?.into()) };
+    Ok(control::expression(cursor)?.into())
+}
+
+/// `[a, b]`, `[a; 4]`, `vec![a]`, `Vec::new()` or `append(list, a)`, if one is next
+pub(super) fn take_collection(cursor: &mut Cursor<'_>) -> Parsed<Option<ValueDecl>> {
+    let at = cursor.location();
+    let is_new =
+        |(ty, function): (String, String)| ["Vec", "VecDeque", "BTreeSet"].contains(&&*ty) && function == "new";
+    if cursor.peek_qualified().is_some_and(is_new) {
+        cursor.skip_qualified();
+        cursor.take_group(Delimiter::Parenthesis);
+        return Ok(Some(ValueDecl::List(at, Vec::new())));
+    }
+    if cursor.peek_word("vec") && cursor.is_followed_by('!') {
+        cursor.next();
+        cursor.next();
+    }
+    if let Some(group) = cursor.take_group(Delimiter::Bracket) {
+        return operand::in_parentheses(cursor, &group, elements).map(|items| Some(ValueDecl::List(at, items)));
+    }
+
+    let Some(edit) = edit(cursor) else { return Ok(None) };
     let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
     operand::in_parentheses(cursor, &group, |inside| {
-        let list = value(inside)?;
-        inside.punct(",")?;
-        let element = value(inside)?;
-        inside.take_punct(",");
-        Ok(ValueDecl::Edit(at, edit, Box::new(list), Box::new(element)))
+        let mut first = inside.take_until(',');
+        let list = value(&mut first)?;
+        first.finish()?;
+        let mut second = inside.take_until(',');
+        let element = value(&mut second)?;
+        second.end("`)`")?;
+        Ok(Some(ValueDecl::Edit(at, edit, Box::new(list), Box::new(element))))
     })
+}
+
+/// `a, b` or `a; 4`
+fn elements(cursor: &mut Cursor<'_>) -> Parsed<Vec<ValueDecl>> {
+    if !cursor.rest().iter().any(|token| is_punct(token, ';')) {
+        return Ok(cursor.parser().parse_each(cursor.split(','), value));
+    }
+    let at = cursor.location();
+    let mut first = cursor.take_until(';');
+    let element = value(&mut first)?.into_operand(at);
+    first.finish()?;
+    let copies =
+        (0..types::array_length(cursor)?).map(|_| cursor.parser().locals.copy(&element, at).map(ValueDecl::from));
+    copies.collect()
 }
 
 /// `append`, `insert` or `remove` before several arguments. Before one, the word is a declared type.
 fn edit(cursor: &mut Cursor<'_>) -> Option<ListEdit> {
     let Some(TokenTree::Group(arguments)) = cursor.peek_second() else { return None };
+    if cursor.parser().functions.borrow().contains(&cursor.peek_any_word()?) {
+        return None;
+    }
     arguments.stream().into_iter().find(|token| matches!(token, TokenTree::Punct(it) if it.as_char() == ','))?;
     [ListEdit::Append, ListEdit::Insert, ListEdit::Remove]
         .into_iter()

@@ -1,16 +1,15 @@
 //! Conditions. `implies` binds loosest, then `||`, `&&`, `!`; comparisons bind tightest.
 
 mod foreign;
-pub(super) mod patterns;
 
 use super::cursor::Cursor;
 use super::recovery::is_punct;
-use super::{Parsed, bindings, command, entity, methods, operand};
-use crate::ast::{ConditionDecl, FromStates, Operand, PathDecl, Quantifier};
+use super::{Parsed, bindings, control, entity, operand};
+use crate::ast::{ConditionDecl, Constructor, FromStates, Operand, PathDecl, Quantifier};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{Comparison, ListQuery, Name, SpanId};
-use proc_macro2::{Delimiter, TokenTree};
+use proc_macro2::{Delimiter, Spacing, TokenTree};
 
 const COMPARISONS: [(&str, Comparison); 6] = [
     ("==", Comparison::Eq),
@@ -24,11 +23,13 @@ const COMPARISONS: [(&str, Comparison); 6] = [
 /// `a implies b`
 pub(super) fn condition(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
     cursor.parser().nested(cursor, |cursor| {
+        let bound = cursor.parser().locals.count();
         let premise = disjunction(cursor)?;
         if cursor.take_word("implies").is_none() {
             return Ok(premise);
         }
         let conclusion = disjunction(cursor)?;
+        cursor.parser().locals.forget_after(bound);
         if cursor.peek_word("implies") {
             let problem = Diagnostic::new(Code::Syntax, cursor.location(), "a second `implies` needs parentheses");
             return Err(problem.help("write `a implies (b implies c)` or `(a implies b) implies c`").into());
@@ -37,37 +38,50 @@ pub(super) fn condition(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
     })
 }
 
-/// `a || b || c`
+/// `a || b || c`. As in Rust, only a chain of `&&` can bind names.
 fn disjunction(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
-    chain(cursor, ("||", "or"), conjunction, ConditionDecl::Any)
+    let locals = &cursor.parser().locals;
+    let at = cursor.location();
+    let bound = locals.count();
+    let parts = chain(cursor, ("||", "or"), conjunction)?;
+    if parts.len() > 1 && locals.count() > bound {
+        let problem = Diagnostic::new(Code::Syntax, at, "a `let` cannot stand next to `||`");
+        return Err(problem.help("write `matches!`, or join the patterns with `|`").into());
+    }
+    Ok(ConditionDecl::any(parts))
 }
 
 /// `a && b && c`
 fn conjunction(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
-    chain(cursor, ("&&", "and"), negation, ConditionDecl::All)
+    chain(cursor, ("&&", "and"), negation).map(ConditionDecl::all)
 }
 
-/// Parses `part operator part operator ...`. A chain of one part is that part. `word` is the operator in SQL.
+/// Parses `part operator part operator ...`.  `word` is the operator in SQL.
 fn chain(
     cursor: &mut Cursor<'_>,
     (operator, word): (&str, &str),
     part: fn(&mut Cursor<'_>) -> Parsed<ConditionDecl>,
-    join: fn(Vec<ConditionDecl>) -> ConditionDecl,
-) -> Parsed<ConditionDecl> {
+) -> Parsed<Vec<ConditionDecl>> {
     let first = part(cursor)?;
     let mut parts = vec![first];
     while cursor.take_punct(operator).or_else(|| cursor.take_foreign_word(&[word], operator)).is_some() {
         parts.push(part(cursor)?);
     }
-    Ok(if parts.len() == 1 { parts.remove(0) } else { join(parts) })
+    Ok(parts)
 }
 
 /// `!a`
 fn negation(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
-    if let Some(at) = cursor.take_punct("!").or_else(|| foreign::not(cursor)) {
+    if !inverts_first_term(cursor.rest())
+        && let Some(at) = cursor.take_punct("!").or_else(|| foreign::not(cursor))
+    {
         let operator = cursor.rest().iter().position(|token| "=<>".chars().any(|symbol| is_punct(token, symbol)));
         let after_operator = operator.map(|position| cursor.rest().len() - position);
-        let inner = Box::new(cursor.parser().nested(cursor, negation)?);
+        let parser = cursor.parser();
+        let mut inner = Box::new(parser.locals.scoped(|| parser.nested(cursor, negation))?);
+        if let ConditionDecl::Operand(number) = &mut *inner {
+            super::constant_types::restore(parser, number);
+        }
         let has_operator = after_operator.is_some_and(|length| cursor.rest().len() < length);
         let is_before_comparison = has_operator && matches!(*inner, ConditionDecl::Compare(..));
         return Ok(if is_before_comparison {
@@ -78,39 +92,53 @@ fn negation(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
     }
     let test = foreign::exists(cursor)?.map_or_else(|| atom(cursor), Ok)?;
     match cursor.take_punct("==").or_else(|| cursor.take_punct("!=")) {
-        Some(at) => Err(compared_conditions(at).into()),
+        Some(at) => {
+            let problem = Diagnostic::new(Code::Syntax, at, "a condition is compared in parentheses");
+            Err(problem.help("write `(a) == (b)`").into())
+        }
         None => Ok(test),
     }
 }
 
-fn compared_conditions(at: SpanId) -> Diagnostic {
-    let problem = Diagnostic::new(Code::Syntax, at, "a condition cannot be compared");
-    problem.help("for `a == b`, write `(a implies b) && (b implies a)`")
+/// Returns true for a `!` that belongs to the first operand of a computation, as in `!a & b == 0` and `!a + 1`.
+fn inverts_first_term(tokens: &[TokenTree]) -> bool {
+    let [mark, rest @ ..] = tokens else { return false };
+    if !is_punct(mark, '!') {
+        return false;
+    }
+    let mut computes = false;
+    for (index, token) in rest.iter().enumerate() {
+        match token {
+            TokenTree::Ident(word) if ["in", "is"].iter().any(|it| word == it) => return false,
+            TokenTree::Ident(word) if word == "implies" || word == "leads" => break,
+            TokenTree::Ident(word) => computes |= word == "as",
+            TokenTree::Punct(punct) => {
+                let symbol = punct.as_char();
+                let next = if punct.spacing() == Spacing::Joint { rest.get(index + 1) } else { None };
+                let is_doubled = next.is_some_and(|next| is_punct(next, symbol));
+                match symbol {
+                    '<' if index > 0 && is_punct(&rest[index - 1], ':') => return false,
+                    '&' | '|' if is_doubled => break,
+                    '&' | '|' | '^' if index > 0 => return true,
+                    '<' | '>' => return is_doubled,
+                    '=' if next.is_some_and(|next| is_punct(next, '>')) => break,
+                    '=' => return false,
+                    ',' | ';' => break,
+                    _ => computes |= index > 0 && "+-*/%".contains(symbol),
+                }
+            }
+            TokenTree::Group(_) | TokenTree::Literal(_) => {}
+        }
+    }
+    computes
 }
 
-/// `(condition)`, `absent`, `present`, `elsewhere`, `in {A, B}`, `all row in Entity: condition` or a comparison
+/// `let pattern = value`, `absent`, `present`, `elsewhere`, `in {A, B}`, `all row in Entity: condition` or a comparison
 fn atom(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
-    if let Some(test) = patterns::take_test(cursor)? {
-        return Ok(test);
+    if let Some(at) = cursor.take_word("let") {
+        return control::let_condition(cursor, at);
     }
-    if let Some(group) = cursor.take_group(Delimiter::Parenthesis) {
-        let mut inside = Cursor::inside(cursor.parser(), &group);
-        let inner = condition(&mut inside)?;
-        inside.end("`)`")?;
-        return match inner {
-            // `(a + b) * c < d`
-            ConditionDecl::Operand(first) => {
-                let first = methods::calls(cursor, first)?;
-                let first = methods::casts(cursor, first)?;
-                compared(cursor, first)
-            }
-            condition => Ok(condition),
-        };
-    }
-    if let Some(named) = bindings::take_condition(cursor)? {
-        return Ok(named);
-    }
-    if cursor.peek_bare_input() && (cursor.peek_word("present") || cursor.peek_word("absent")) {
+    if cursor.peek_local() || cursor.peek_bare_input() || bindings::is_next(cursor) {
         return comparison(cursor);
     }
 
@@ -127,7 +155,8 @@ fn atom(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
         return Ok(cursor.parser().in_states(None, at, FromStates::Named(states(cursor)?)));
     }
     if let Some(quantifier) = quantifier(cursor)? {
-        return Ok(ConditionDecl::Quantified(quantifier, Box::new(condition(cursor)?)));
+        let body = cursor.parser().locals.scoped(|| condition(cursor))?;
+        return Ok(ConditionDecl::Quantified(quantifier, Box::new(body)));
     }
     comparison(cursor)
 }
@@ -135,7 +164,7 @@ fn atom(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
 /// `all x in collection:`, `some x in collection:` or `first x in list:`
 pub(super) fn quantifier(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantifier>> {
     // `first in Open` tests a row of this name.
-    let has_name = matches!(cursor.peek_second(), Some(TokenTree::Ident(name)) if name != "in");
+    let has_name = matches!(cursor.peek_second(), Some(TokenTree::Ident(name)) if name != "in" && name != "as");
     let query = match cursor.peek_any_word().as_deref() {
         Some("all") => ListQuery::All,
         Some("some") => ListQuery::Some,
@@ -151,7 +180,7 @@ pub(super) fn quantifier(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantifier>> 
     };
     cursor.next();
     let name = cursor.name("a name for the row")?;
-    cursor.parser().bindings.check_free(&name)?;
+    cursor.parser().check_free(&name)?;
     if cursor.peek_comma() {
         return Err(foreign::several_names(cursor, &query, &name).into());
     }
@@ -194,7 +223,7 @@ fn is_list_next(cursor: &Cursor<'_>) -> bool {
 pub(super) fn states(cursor: &mut Cursor<'_>) -> Parsed<Vec<Name>> {
     let Some(group) = cursor.take_group(Delimiter::Brace).or_else(|| foreign::states(cursor)) else {
         let mut states = vec![cursor.name("a state, or `{` and states")?];
-        while cursor.parser().is_machine.get() && !cursor.is_followed_by('|') && cursor.take_punct("|").is_some() {
+        while !cursor.is_followed_by('|') && cursor.take_punct("|").is_some() {
             states.push(cursor.name("a state")?);
         }
         return Ok(states);
@@ -209,6 +238,9 @@ fn comparison(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
             PathTest::Condition(condition) => return Ok(condition),
             PathTest::Missing(path) => Operand::Path(path),
         },
+        other if let Some(at) = cursor.take_word("is") => {
+            return Ok(other.has(at, if presence(cursor)? { Constructor::Some } else { Constructor::None }));
+        }
         other => other,
     };
     compared(cursor, first)
@@ -232,11 +264,8 @@ fn compared(cursor: &mut Cursor<'_>, first: Operand) -> Parsed<ConditionDecl> {
     let operator = foreign::comparison(cursor)
         .or_else(|| COMPARISONS.into_iter().find_map(|(text, op)| cursor.take_punct(text).map(|at| (op, at))));
     match operator {
-        Some((_, at)) if cursor.peek_group(Delimiter::Parenthesis) && command::is_condition(&cursor.rest()[..1]) => {
-            Err(compared_conditions(at).into())
-        }
         Some((op, at)) => Ok(ConditionDecl::Compare(op, at, left, operand::operand(cursor)?)),
-        None => Ok(ConditionDecl::Operand(left)),
+        None => Ok(left.into_condition()),
     }
 }
 
@@ -249,12 +278,6 @@ enum PathTest {
 
 /// `path is some`, `path is none`, `basis is gone`, `row in {A, B}`
 fn path_test(cursor: &mut Cursor<'_>, path: PathDecl) -> Parsed<PathTest> {
-    if cursor.peek_method()
-        && path.key.is_none()
-        && let Some(test) = patterns::take_ascii_test(cursor, &Operand::Path(path.clone()))
-    {
-        return Ok(PathTest::Condition(test));
-    }
     if let Some(condition) = foreign::path_test(cursor, &path)? {
         return Ok(PathTest::Condition(condition));
     }
@@ -262,14 +285,7 @@ fn path_test(cursor: &mut Cursor<'_>, path: PathDecl) -> Parsed<PathTest> {
         if let (Some(row), Some(at)) = (path.bare(), cursor.take_word("gone")) {
             return basis_is_gone(row, at).map(PathTest::Condition);
         }
-        let some = if cursor.take_word("some").is_some() {
-            true
-        } else if cursor.take_word("none").is_some() {
-            false
-        } else {
-            foreign::presence(cursor).ok_or_else(|| cursor.expected("`some` or `none`"))?
-        };
-        return Ok(PathTest::Condition(ConditionDecl::Is(path, some)));
+        return Ok(PathTest::Condition(ConditionDecl::Is(path, presence(cursor)?)));
     }
     if path.names.len() == 1
         && let Some(at) = cursor.take_word("in")
@@ -281,6 +297,14 @@ fn path_test(cursor: &mut Cursor<'_>, path: PathDecl) -> Parsed<PathTest> {
         }));
     }
     Ok(PathTest::Missing(path))
+}
+
+/// `some` (true) or `none` (false), after `is`
+fn presence(cursor: &mut Cursor<'_>) -> Parsed<bool> {
+    let word = [("some", true), ("none", false)].into_iter().find(|(word, _)| cursor.take_word(word).is_some());
+    word.map(|(_, some)| some)
+        .or_else(|| foreign::presence(cursor))
+        .ok_or_else(|| cursor.expected("`some` or `none`").into())
 }
 
 /// The help for a condition that asks whether its own row has been deleted.
@@ -303,11 +327,11 @@ fn basis_is_gone(row: &Name, at: SpanId) -> Parsed<ConditionDecl> {
 /// `x in collection` or `x in collection: condition`
 pub(super) fn rows(cursor: &mut Cursor<'_>) -> Parsed<(Name, PathDecl, Option<ConditionDecl>)> {
     let row = cursor.name("a name for the row")?;
-    cursor.parser().bindings.check_free(&row)?;
+    cursor.parser().check_free(&row)?;
     cursor.word("in")?;
     let collection = collection(cursor)?;
     let condition = match take_colon(cursor) {
-        Some(_) => Some(condition(cursor)?),
+        Some(_) => Some(cursor.parser().locals.scoped(|| condition(cursor))?),
         None => None,
     };
     Ok((row, collection, condition))

@@ -24,6 +24,8 @@ pub(super) struct Cursor<'a> {
     lacks_separator: bool,
     /// True if the braces at the end of the sequence contain outcomes or effects, whatever stands before them.
     pub(super) ends_with_block: bool,
+    /// True between `if` or `match` and its block.
+    pub(super) is_before_block: bool,
 }
 
 impl<'a> Cursor<'a> {
@@ -39,6 +41,12 @@ impl<'a> Cursor<'a> {
         Self::over_tokens(parser, flattened(group.stream()), End::closing(group))
     }
 
+    /// The same cursor, which has consumed nothing, with more tokens at its start.
+    pub(super) fn preceded_by(mut self, tokens: Vec<TokenTree>) -> Self {
+        self.tokens.splice(..0, tokens);
+        self
+    }
+
     pub(super) fn over_tokens(parser: &'a Parser<'a>, tokens: Vec<TokenTree>, end: End) -> Self {
         Self {
             parser,
@@ -48,6 +56,7 @@ impl<'a> Cursor<'a> {
             followers: "the end".to_owned(),
             lacks_separator: false,
             ends_with_block: false,
+            is_before_block: false,
         }
     }
 
@@ -124,7 +133,9 @@ impl<'a> Cursor<'a> {
     pub(super) fn peek_record(&self) -> bool {
         match self.rest() {
             [TokenTree::Ident(_), TokenTree::Group(fields), rest @ ..] => {
-                fields.delimiter() == Delimiter::Brace && !(self.ends_with_block && rest.is_empty())
+                fields.delimiter() == Delimiter::Brace
+                    && !self.is_before_block
+                    && !(self.ends_with_block && rest.is_empty())
             }
             _ => false,
         }

@@ -2,7 +2,7 @@
 
 use super::attributes::attributes;
 use super::cursor::Cursor;
-use super::{Parsed, Parser, condition, table, types};
+use super::{Parsed, condition, table, types};
 use crate::ast::{Attributes, ClaimDecl, EntityDecl, FromStates, GroupDecl, MoveDecl, StateDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit};
@@ -131,14 +131,14 @@ pub(super) fn from(cursor: &mut Cursor<'_>) -> Parsed<FromStates> {
     }
 
     let mut states = vec![cursor.name("the state the move starts from, `{A, B}` or `any`")?];
-    let correct = if cursor.peek_comma() { Parser::correct } else { Parser::correct_rust };
+    let has_commas = cursor.peek_comma();
     while cursor.take_punct("|").or_else(|| cursor.take_punct(",")).is_some() {
         states.push(cursor.name("a state")?);
     }
-    if let [first, .., last] = &states[..] {
+    if has_commas && let [first, .., last] = &states[..] {
         let right = format!("{{{}}}", states.iter().map(Name::as_str).collect::<Vec<_>>().join(", "));
         let edit = Edit::replace(first.at, last.at, &right);
-        correct(cursor.parser(), first.at, "several states need braces", &right, vec![edit]);
+        cursor.parser().correct(first.at, "several states need braces", &right, vec![edit]);
     }
     Ok(FromStates::Named(states))
 }

@@ -1,9 +1,10 @@
-//! Spellings from Rust, SQL and TypeScript.
+//! Spellings from SQL and TypeScript.
 //!
 //! Where the grammar allows nothing else, the parser reads such a spelling as what its author meant. It reports an error
-//! with the right form and goes on, so the same run also finds the errors behind it. A machine accepts Rust's spellings.
+//! with the right form and goes on, so the same run also finds the errors behind it.
 
 use super::cursor::Cursor;
+use super::recovery::is_punct;
 use super::{Parsed, Parser};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit};
@@ -15,13 +16,6 @@ impl Parser<'_> {
     pub(super) fn correct(&self, at: SpanId, message: impl Into<String>, right: &str, edits: Vec<Edit>) {
         self.corrections.set(self.corrections.get() + 1);
         self.sink.add(Diagnostic::new(Code::Syntax, at, message).help(format!("write `{right}`")).fix(edits));
-    }
-
-    /// Does the same for a spelling of Rust, which is no error in a machine.
-    pub(super) fn correct_rust(&self, at: SpanId, message: impl Into<String>, right: &str, edits: Vec<Edit>) {
-        if !self.is_machine.get() {
-            self.correct(at, message, right, edits);
-        }
     }
 
     /// Returns true if the declaration has a newtype of this name. `name(...)` is a conversion then.
@@ -56,18 +50,9 @@ impl Cursor<'_> {
         self.parser().correct(at, message, right, vec![Edit::replace(at, at, right)]);
     }
 
-    /// Consumes the `=` between a field and its value, or a `:` in its place.
+    /// Consumes the `=` or the `:` between a field and its value.
     pub(super) fn take_assignment(&mut self) -> Option<SpanId> {
-        self.take_punct("=").or_else(|| {
-            let at = self.take_punct(":")?;
-            self.parser().correct_rust(
-                at,
-                "expected `=`, found `:`",
-                "field = value",
-                vec![Edit::replace(at, at, " =")],
-            );
-            Some(at)
-        })
+        self.take_punct("=").or_else(|| self.take_punct(":"))
     }
 
     /// Fails unless this is the end of the brackets around a key.
@@ -79,10 +64,13 @@ impl Cursor<'_> {
         self.end("`]`")
     }
 
-    /// Returns true if a call such as `.len()` is next.
+    /// Returns true if a call such as `.len()` or `.sum::<u32>()` is next.
     pub(super) fn peek_method(&self) -> bool {
-        matches!(self.rest(), [TokenTree::Punct(dot), TokenTree::Ident(_), TokenTree::Group(arguments), ..]
-            if dot.as_char() == '.' && arguments.delimiter() == Delimiter::Parenthesis)
+        let [TokenTree::Punct(dot), TokenTree::Ident(_), third, rest @ ..] = self.rest() else { return false };
+        let has_types =
+            matches!(rest, [second, open, ..] if is_punct(third, ':') && is_punct(second, ':') && is_punct(open, '<'));
+        dot.as_char() == '.'
+            && (has_types || matches!(third, TokenTree::Group(it) if it.delimiter() == Delimiter::Parenthesis))
     }
 
     /// Consumes a dot, unless it begins a method or a range.

@@ -2,7 +2,10 @@
 
 use super::attributes::with_rust;
 use super::cursor::Cursor;
-use super::{Parsed, bound, command, entity, literal, rule, rust_types, table, types, unknown_word, view, wire};
+use super::{
+    Parsed, bound, command, control, entity, literal, rule, rust_types, table, types, unknown_word, unsupported, view,
+    wire,
+};
 use crate::ast::{ActorDecl, Attributes, Context, FieldDecl, SuppliedDecl, TypeDeclKind};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
@@ -11,9 +14,10 @@ use crate::ir::RuleKind;
 use crate::spelling::nearest;
 
 /// The keywords of all items.
-pub(super) const ALL: [&str; 22] = [
+pub(super) const ALL: [&str; 23] = [
     "wire",
     "const",
+    "fn",
     "actor",
     "supplied",
     "newtype",
@@ -39,7 +43,7 @@ pub(super) const ALL: [&str; 22] = [
 /// Returns true if an item with this keyword ends with `;` instead of a closing brace. A misspelled keyword counts as
 /// the most similar one.
 pub(super) fn ends_at_semicolon(word: &str) -> bool {
-    if word == "timer" {
+    if ["timer", "use", "static"].contains(&word) {
         return true;
     }
     let meant = if ALL.contains(&word) { Some(word) } else { synonym(word).or_else(|| nearest(word, ALL)) };
@@ -65,7 +69,7 @@ pub(super) fn ends_at_semicolon(word: &str) -> bool {
 fn synonym(word: &str) -> Option<&'static str> {
     match word {
         "invariant" | "assert" | "constraint" => Some("always"),
-        "struct" | "interface" => Some("record"),
+        "interface" => Some("record"),
         _ => None,
     }
 }
@@ -86,11 +90,12 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
     match meant.unwrap_or(&word) {
         "wire" => context.wire.extend(wire::wire(cursor)?),
         "const" => context.constants.push(literal::const_(cursor, attributes)?),
+        "fn" => context.functions.extend(control::fn_(cursor, attributes)?),
         "actor" => context.actors.push(actor(cursor, attributes)?),
         "supplied" => context.supplied.push(supplied(cursor, attributes)?),
         "newtype" => context.types.push(types::newtype(cursor, attributes)?),
-        "enum" => context.types.push(types::enum_(cursor, attributes)?),
-        "record" => context.types.push(types::record(cursor, attributes)?),
+        "enum" => context.types.extend(types::enum_(cursor, attributes)?),
+        "record" | "struct" => context.types.push(types::record(cursor, attributes)?),
         "external" => context.types.push(types::external(cursor, attributes)?),
         "type" => rust_types::rust_type(cursor, attributes, context)?,
         "entity" => context.entities.push(entity::entity(cursor, attributes)?),
@@ -105,6 +110,7 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         "hazard" => context.rules.push(rule::rule(cursor, attributes, RuleKind::Hazard)?),
         "eventually" => context.rules.push(rule::eventually(cursor, attributes)?),
         "reach" => rule::reach(cursor, attributes, &mut context.rules)?,
+        _ if let Some(problem) = unsupported::item(&word, at) => return Err(problem.into()),
         _ => {
             let message = format!("no item of a context starts with `{word}`");
             let help = match word.as_str() {
@@ -128,7 +134,7 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
 fn derivable_item<'c>(keyword: &str, context: &'c mut Context) -> Option<&'c mut Attributes> {
     Some(match keyword {
         "newtype" if matches!(context.types.last()?.kind, TypeDeclKind::Newtype(_, Some(_))) => return None,
-        "newtype" | "enum" | "record" => &mut context.types.last_mut()?.attributes,
+        "newtype" | "enum" | "record" | "struct" => &mut context.types.last_mut()?.attributes,
         "event" => &mut context.events.last_mut()?.attributes,
         "error" => &mut context.errors.last_mut()?.attributes,
         "command" => &mut context.commands.last_mut()?.attributes,

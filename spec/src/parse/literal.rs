@@ -1,24 +1,32 @@
 //! Literals and named constants. The parser replaces the name of a constant by its value, so a constant can stand
 //! wherever a literal can, also in a range or a bound.
 
+use super::constant_types::with_type;
 use super::cursor::Cursor;
-use super::{Parsed, operand};
-use crate::ast::{ArithmeticDecl, Attributes, ConstDecl, LiteralDecl, Operand};
+use super::recovery::is_punct;
+use super::{Parsed, Parser, operand};
+use crate::ast::{
+    ArithmeticDecl, Attributes, BitOperator, CompoundForm, ConstDecl, LiteralDecl, Operand, Selector, ValueDecl,
+};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit, Sink};
 use crate::foreign_words::time_unit;
-use crate::ir::{Arithmetic, Name, SpanId, rust_integer_range};
+use crate::ir::{Arithmetic, Name, PointerWidth, SpanId, rust_integer_range};
 use proc_macro2::{Delimiter, Spacing, TokenTree};
 use selvedge_instant::millis::{LONGEST, UNITS};
+use std::ops::RangeInclusive;
 
 /// The most values in a constant. A record of two earlier constants has twice as many as they have.
 const MAX_VALUES: usize = 256;
+
+/// The integers that some type has, and the number at which a `u64` wraps around.
+const INTEGERS: RangeInclusive<i128> = i64::MIN as i128..=1 << 64;
 
 /// An integer, or a duration in milliseconds.
 #[derive(Clone, Copy)]
 pub(super) struct Quantity {
     pub(super) at: SpanId,
-    pub(super) value: i64,
+    pub(super) value: i128,
     pub(super) is_duration: bool,
 }
 
@@ -45,40 +53,78 @@ pub(super) fn const_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
         let problem = Diagnostic::new(Code::ReservedName, name.at, message);
         return Err(problem.help("write it in capitals: the words of the language are in lower case").into());
     }
-    let has_type = cursor.parser().is_machine.get() && cursor.take_punct(":").is_some();
-    let ty = if has_type { Some(cursor.name("a type")?) } else { None };
+    let ty = cursor.take_punct(":").map(|_| constant_type(cursor)).transpose()?;
     cursor.punct("=")?;
-    let is_computed = cursor.rest().len() > 2 || cursor.peek_group(Delimiter::Parenthesis);
+
+    let is_computed =
+        cursor.rest().len() > 1 || cursor.peek_group(Delimiter::Parenthesis) || cursor.peek_group(Delimiter::Bracket);
     let value = if is_computed && !cursor.peek_record() {
-        Operand::Literal(name.at, evaluate(&operand::operand(cursor)?, cursor.parser().sink)?)
-    } else if let Some(value) = literal(cursor)? {
-        Operand::Literal(name.at, value)
+        evaluated(&operand::operand(cursor)?, name.at, ty.as_ref(), cursor.parser())?
+    } else if let Some(value) = constant(cursor, name.at)? {
+        evaluated(&value, name.at, ty.as_ref(), cursor.parser())?
     } else if let Some(record) = operand::record_value(cursor)? {
         record
     } else {
-        return Err(cursor.expected("an integer, a duration, a text, `true`, `false` or a record").into());
+        return Err(cursor.expected("an integer, a duration, a text, `true`, `false`, an array or a record").into());
     };
-    if let Some(ty) = &ty {
-        check_type(ty, &value)?;
+    if let Some(ty) = &ty
+        && matches!(value, Operand::Record(_))
+    {
+        check_type(ty, &value, cursor.parser())?;
     }
     if count_values(&value)? > MAX_VALUES {
         let message = format!("the constant `{name}` has more than {MAX_VALUES} values");
         return Err(Diagnostic::new(Code::NestingTooDeep, name.at, message).help("split it up").into());
     }
 
+    if let Some(ty) = ty.filter(|ty| is_integer_type(&ty.text)) {
+        cursor.parser().constant_types.insert(name.at, &ty.text);
+    }
     cursor.parser().constants.borrow_mut().or_insert(name.as_str(), (value.clone(), name.at));
     Ok(ConstDecl { attributes, name, value })
 }
 
+/// The type of a constant. For `[u8; 4]` or `&[u8]`, that is the type of the elements.
+fn constant_type(cursor: &mut Cursor<'_>) -> Parsed<Name> {
+    cursor.take_punct("&");
+    match cursor.take_group(Delimiter::Bracket) {
+        Some(brackets) => constant_type(&mut Cursor::inside(cursor.parser(), &brackets)),
+        None => cursor.name("a type"),
+    }
+}
+
+/// Computes a constant, or each element of an array. These keep their type.
+fn evaluated(value: &Operand, at: SpanId, ty: Option<&Name>, parser: &Parser<'_>) -> Parsed<Operand> {
+    let ValueDecl::List(at, items) = ValueDecl::from(value.clone()) else {
+        let range = ty.and_then(|ty| {
+            if ty.text == "i64" { Some((i64::MIN.into(), i64::MAX.into())) } else { parser.integer_range(&ty.text) }
+        });
+        let constant = Operand::Literal(at, evaluate(value, range, parser.sink)?);
+        return ty.map_or(Ok(()), |ty| check_type(ty, &constant, parser)).map(|()| constant);
+    };
+    let element = |item: ValueDecl| {
+        Ok(match item.into_operand(at) {
+            variant @ Operand::Path(_) => variant.into(),
+            item => match (evaluated(&item, at, ty, parser)?, ty) {
+                (number @ Operand::Literal(_, LiteralDecl::Int(_)), Some(ty)) => {
+                    with_type(number, parser.number_type(ty.clone())).into()
+                }
+                (other, _) => other.into(),
+            },
+        })
+    };
+    Ok(ValueDecl::List(at, items.into_iter().map(element).collect::<Parsed<_>>()?).into_operand(at))
+}
+
 /// Checks the type of `const N: u8 = 1;`. It has no other effect.
-fn check_type(ty: &Name, value: &Operand) -> Parsed<()> {
+fn check_type(ty: &Name, value: &Operand, parser: &Parser<'_>) -> Parsed<()> {
     let fits = match (ty.as_str(), value) {
         ("i64" | "Int", Operand::Literal(_, LiteralDecl::Int(_)))
         | ("bool" | "Bool", Operand::Literal(_, LiteralDecl::Bool(_)))
         | ("Duration", Operand::Literal(_, LiteralDecl::Duration(_)))
         | ("String", Operand::Literal(_, LiteralDecl::Text(_))) => true,
         (name, Operand::Literal(_, LiteralDecl::Int(number))) => {
-            rust_integer_range(name).is_some_and(|(low, high)| (low..=high).contains(number))
+            parser.integer_range(name).is_some_and(|(low, high)| (low..=high).contains(number))
         }
         (name, Operand::Record(record)) => record.name.text == name,
         _ => false,
@@ -90,22 +136,63 @@ fn check_type(ty: &Name, value: &Operand) -> Parsed<()> {
     Err(problem.help("correct the value, or remove the type: a constant is checked where it is used").into())
 }
 
-/// Computes a constant from literals.
-fn evaluate(value: &Operand, sink: &Sink) -> Parsed<LiteralDecl> {
+/// Computes a constant from literals. `range` is that of its type, which `!` and `<<` need.
+pub(super) fn evaluate(value: &Operand, range: Option<(i128, i128)>, sink: &Sink) -> Parsed<LiteralDecl> {
     let result = match value {
         Operand::Literal(_, literal) => Some(literal.clone()),
         Operand::Arithmetic(it) => {
-            let left = evaluate(&it.left, sink)?;
-            let right = evaluate(&it.right, sink)?;
+            let left = evaluate(&it.left, range, sink)?;
+            let right = evaluate(&it.right, range, sink)?;
             if !sink.ignores_lints() {
                 refuse_negative_dividend(it, &left, &right)?;
             }
             apply(it.operator, &left, &right)
         }
+        Operand::Compound(compound) => evaluate_compound(&compound.form, range, sink)?.map(LiteralDecl::Int),
+        Operand::Limited(cast) if let Operand::Conversion(ty, number) = &cast.number => {
+            // The value of a cast has no type that is known here, so it must not wrap around.
+            let fits = |number: &i128| {
+                rust_integer_range(&ty.text, PointerWidth::Narrow)
+                    .is_some_and(|(low, high)| (low..=high).contains(number))
+            };
+            integer_of(number, None, sink)?.filter(fits).map(LiteralDecl::Int)
+        }
         _ => None,
     };
     let problem = || Diagnostic::new(Code::TypeMismatch, value.location(), format!("`{value}` is not a constant"));
     result.ok_or_else(|| problem().help("compute it from literals and the constants above, within 64 bits").into())
+}
+
+fn integer_of(value: &Operand, range: Option<(i128, i128)>, sink: &Sink) -> Parsed<Option<i128>> {
+    Ok(if let LiteralDecl::Int(number) = evaluate(value, range, sink)? { Some(number) } else { None })
+}
+
+/// Computes an operation on bits, or the length of an array. Returns `None` if a shift loses bits.
+fn evaluate_compound(form: &CompoundForm, range: Option<(i128, i128)>, sink: &Sink) -> Parsed<Option<i128>> {
+    Ok(match form {
+        CompoundForm::Typed(_, number) => integer_of(number, range, sink)?,
+        CompoundForm::Not(number) => {
+            integer_of(number, range, sink)?.zip(range).map(|(number, (low, high))| low + high - number)
+        }
+        CompoundForm::Part(list, Selector::Length)
+            if let Some(CompoundForm::Value(ValueDecl::List(_, items))) = list.form() =>
+        {
+            Some(items.len() as i128)
+        }
+        CompoundForm::Bits(operator, left, right) => {
+            let Some((left, right)) = integer_of(left, range, sink)?.zip(integer_of(right, range, sink)?) else {
+                return Ok(None);
+            };
+            let (low, high) = range.unwrap_or(INTEGERS.into_inner());
+            match operator {
+                BitOperator::Each(operation) => Some(operation.apply(left, right)),
+                _ if !(0..64).contains(&right) => None,
+                BitOperator::Left => left.checked_mul(1 << right).filter(|result| (low..=high).contains(result)),
+                BitOperator::Right => Some(left >> right),
+            }
+        }
+        _ => None,
+    })
 }
 
 /// Refuses `-7 / 2` and `-7 % 2`.
@@ -130,15 +217,13 @@ fn refuse_negative_dividend(decl: &ArithmeticDecl, left: &LiteralDecl, right: &L
 fn apply(operator: Arithmetic, left: &LiteralDecl, right: &LiteralDecl) -> Option<LiteralDecl> {
     use Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
     use LiteralDecl::{Duration, Int};
-    let exact = |a: i64, b: i64| i64::try_from(operator.apply(a.into(), b.into())?).ok();
+    let exact = |a, b| operator.apply(a, b).filter(|result| INTEGERS.contains(result));
     match (operator, left, right) {
         (Div | Rem, _, Int(..=0)) => None,
         (_, &Int(a), &Int(b)) => exact(a, b).map(Int),
         (Add | Sub | Min | Max, &Duration(a), &Duration(b))
         | (Mul | Div, &Duration(a), &Int(b))
-        | (Mul, &Int(a), &Duration(b)) => {
-            exact(a, b).filter(|millis| (-LONGEST..=LONGEST).contains(millis)).map(Duration)
-        }
+        | (Mul, &Int(a), &Duration(b)) => exact(a, b).filter(|millis| millis.abs() <= LONGEST.into()).map(Duration),
         _ => None,
     }
 }
@@ -147,6 +232,8 @@ fn apply(operator: Arithmetic, left: &LiteralDecl, right: &LiteralDecl) -> Optio
 fn count_values(value: &Operand) -> Parsed<usize> {
     match value {
         Operand::Literal(..) => Ok(1),
+        // An array has a limit of its own.
+        _ if matches!(value.form(), Some(CompoundForm::Value(ValueDecl::List(..)))) => Ok(1),
         // A single word is a variant.
         Operand::Path(path) if path.bare().is_some() => Ok(1),
         Operand::Record(record) => {
@@ -168,6 +255,50 @@ pub(super) fn take_record_constant(cursor: &mut Cursor<'_>) -> Option<Operand> {
 /// The value of a constant that is no record.
 fn as_literal(value: &Operand) -> Option<&LiteralDecl> {
     if let Operand::Literal(_, literal) = value { Some(literal) } else { None }
+}
+
+/// A literal, also with a suffix as in `1u8`, a string of bytes or the name of an array, if one is next.
+pub(super) fn constant(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Option<Operand>> {
+    let parser = cursor.parser();
+    let byte = |byte: u8| {
+        with_type(Operand::integer(at, byte.into()), parser.number_type(Name { text: "u8".to_owned(), at })).into()
+    };
+    if let Some(syn::Lit::ByteStr(bytes)) = cursor.peek_literal() {
+        cursor.next();
+        return Ok(Some(ValueDecl::List(at, bytes.value().into_iter().map(byte).collect()).into_operand(at)));
+    }
+
+    let named = cursor.peek_any_word().and_then(|word| parser.constants.borrow().get(&word).cloned());
+    if let Some(ty) = named.as_ref().and_then(|(_, declared)| parser.constant_types.get(*declared)) {
+        parser.constant_types.insert(at, &ty);
+    } else if matches!(cursor.peek_literal(), Some(syn::Lit::Byte(_))) {
+        parser.constant_types.insert(at, "u8");
+    } else if let Some((ty, _)) = cursor.peek_qualified().filter(|(ty, end)| is_integer_type(ty) && end != "BITS") {
+        parser.constant_types.insert(at, &ty);
+    }
+    if let Some((array @ Operand::Compound(_), declared)) = named {
+        parser.constant_uses.borrow_mut().push((cursor.name("a constant")?, declared));
+        return parser.locals.copy(&array, at).map(Some);
+    }
+
+    let ty = match cursor.rest().iter().find(|token| !is_punct(token, '-')) {
+        Some(TokenTree::Literal(token))
+            if let syn::Lit::Int(number) = syn::Lit::new(token.clone())
+                && is_integer_type(number.suffix()) =>
+        {
+            Some(parser.number_type(Name { text: number.suffix().to_owned(), at }))
+        }
+        _ => None,
+    };
+    let value = literal(cursor)?.map(|literal| Operand::Literal(at, literal));
+    Ok(match ty {
+        Some(ty) => value.map(|number| with_type(number, ty)),
+        None => value,
+    })
+}
+
+fn is_integer_type(name: &str) -> bool {
+    name == "i64" || rust_integer_range(name, PointerWidth::Wide).is_some()
 }
 
 /// A Boolean, a string, an integer, a duration or the name of a constant, if one is next.
@@ -208,7 +339,7 @@ fn take_constant<T>(cursor: &mut Cursor<'_>, accept: impl FnOnce(&Operand) -> Op
 }
 
 /// An integer, with its location, if one is next.
-pub(super) fn integer(cursor: &mut Cursor<'_>) -> Parsed<Option<(SpanId, i64)>> {
+pub(super) fn integer(cursor: &mut Cursor<'_>) -> Parsed<Option<(SpanId, i128)>> {
     match quantity(cursor)? {
         Some(Quantity { at, is_duration: true, .. }) => {
             Err(Diagnostic::new(Code::Syntax, at, "expected an integer, found a duration").into())
@@ -241,12 +372,15 @@ pub(super) fn quantity(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantity>> {
     let text = format!("{}{}", if negative { "-" } else { "" }, token.base10_digits());
     let spelled_out = spelled_out_unit(cursor, token.suffix());
     let unit = spelled_out.map_or(token.suffix(), |(unit, _)| unit);
-    let is_duration = !unit.is_empty();
+    let is_duration = !unit.is_empty() && !is_integer_type(unit);
     let value = if is_duration {
         duration(cursor, &text, unit)?
     } else {
-        let message = format!("`{text}` does not fit: integers have 64 bits with a sign");
-        text.parse().map_err(|_| Diagnostic::new(Code::Syntax, at, message))?
+        let message = format!("`{text}` does not fit: integers have 64 bits");
+        text.parse()
+            .ok()
+            .filter(|value| INTEGERS.contains(value))
+            .ok_or_else(|| Diagnostic::new(Code::Syntax, at, message))?
     };
     cursor.next();
 
@@ -262,15 +396,18 @@ pub(super) fn quantity(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantity>> {
 }
 
 /// `u32::MAX`, `i8::MIN` or `b'a'`, if one is next.
-fn take_rust_constant(cursor: &mut Cursor<'_>) -> Option<i64> {
+fn take_rust_constant(cursor: &mut Cursor<'_>) -> Option<i128> {
     if let Some(syn::Lit::Byte(byte)) = cursor.peek_literal() {
         cursor.next();
         return Some(byte.value().into());
     }
 
     let (ty, name) = cursor.peek_qualified()?;
-    let (low, high) = if ty == "i64" { (i64::MIN, i64::MAX) } else { rust_integer_range(&ty)? };
-    let (_, value) = [("MIN", low), ("MAX", high)].into_iter().find(|(word, _)| *word == name)?;
+    let (low, high) =
+        if ty == "i64" { (i64::MIN.into(), i64::MAX.into()) } else { cursor.parser().integer_range(&ty)? };
+    let bits = (high - low).ilog2() + 1;
+    let (_, value) =
+        [("MIN", low), ("MAX", high), ("BITS", bits.into())].into_iter().find(|(word, _)| *word == name)?;
     cursor.skip_qualified();
     Some(value)
 }
@@ -294,13 +431,14 @@ fn spelled_out_unit(cursor: &Cursor<'_>, suffix: &str) -> Option<(&'static str, 
 }
 
 /// `90s`: the milliseconds of the next token, which has these digits and this suffix.
-fn duration(cursor: &Cursor<'_>, digits: &str, unit: &str) -> Parsed<i64> {
+fn duration(cursor: &Cursor<'_>, digits: &str, unit: &str) -> Parsed<i128> {
     let Some((_, length)) = UNITS.into_iter().find(|(name, _)| *name == unit) else {
-        let help = "an integer has no suffix, and a duration ends with `ms`, `s`, `min`, `h` or `d`";
+        let help =
+            "an integer can end with its type, as in `1u8`, and a duration ends with `ms`, `s`, `min`, `h` or `d`";
         return Err(cursor.expected("an integer").help(help).into());
     };
-    let millis = digits.parse().ok().and_then(|count: i64| count.checked_mul(length));
-    millis.filter(|millis| (-LONGEST..=LONGEST).contains(millis)).ok_or_else(|| {
+    let millis = digits.parse().ok().and_then(|count: i128| count.checked_mul(length.into()));
+    millis.filter(|millis| millis.abs() <= LONGEST.into()).ok_or_else(|| {
         let message = format!("`{digits}{unit}` does not fit: durations have at most 10,000 years");
         Diagnostic::new(Code::Syntax, cursor.location(), message).into()
     })

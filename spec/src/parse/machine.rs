@@ -6,9 +6,11 @@
 //! | the fields of states | optional fields, which transitions set and clear ([`state_data`]) |
 //! | required fields and initial values | the command `New` |
 //! | the transitions `send_end` | the command `SendEnd`, with an outcome for each ([`commands`]) |
+//! | a `reject` that changes the machine | an event, such as `FailedWithBadSize` ([`failures`]) |
 //! | everything else that can be sent | the outcome `refused`, with the error `RadioRefused` |
 
 mod commands;
+mod failures;
 mod parts;
 mod rules;
 pub(super) mod state_data;
@@ -26,10 +28,13 @@ use crate::spelling::snake;
 use parts::{Parts, after_attributes};
 use proc_macro2::Delimiter;
 
+pub(super) use commands::numbered;
+
 /// The parts between the braces of `machine Name { ... }`.
 pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context, seal: Option<SealDecl>) {
     let parser = cursor.parser();
-    parser.is_machine.set(true);
+
+    parser.vocabulary.borrow_mut().is_machine = true;
     let docs = context.attributes.docs.clone();
     let derives = std::mem::take(&mut context.attributes.derives);
     let mut entity = entity::without_members(context.name.clone(), Attributes { docs, allows: Vec::new(), derives });
@@ -38,17 +43,17 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context, seal: Opti
     let name_of_self = rules::name_of_self(cursor.rest());
     let Parts { items, members, lets, transitions, checks, mut seal } = Parts::split(cursor, seal);
     outside::all_items(cursor, items, context);
-    parser.vocabulary.borrow_mut().add_variants(&context.types);
 
     let before = parser.problems();
     let initial_values = all_members(members, &mut entity, &mut seal, parser);
-    parser.parse_each(lets, definition);
-    let transitions = parser.parse_each(transitions, |piece| transition(piece, &entity));
+    parser.rust_calls.collecting(|| parser.parse_each(lets, definition));
+    let mut transitions = parser.parse_each(transitions, |piece| parser.locals.scoped(|| transition(piece, &entity)));
     refuse_dropped_inputs(&transitions, &entity, parser);
     refuse_unwritten_fields(&transitions, context, parser);
     parser.declare_integers(context);
     entity.whole = parser.problems() == before;
 
+    let failures = failures::replace_by_events(&mut transitions, context);
     let declares_key = entity.key.is_some();
     let transitions = commands::translate(transitions, initial_values, &mut entity, context, cursor);
     parser.vocabulary.borrow_mut().transitions = transitions.iter().map(String::as_str).collect();
@@ -57,7 +62,8 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context, seal: Opti
 
     let state_fields = parser.state_data.borrow().required_fields();
     context.entities.push(entity);
-    context.machine = Some(MachineDecl { declares_key, state_fields, seal, rules_from_creation, name_of_self });
+    context.machine =
+        Some(MachineDecl { declares_key, state_fields, seal, rules_from_creation, name_of_self, failures });
 }
 
 /// Adds the fields, states and groups to the entity. Returns the initial values.
@@ -111,7 +117,7 @@ fn part(
 /// `let name = value`
 fn definition(cursor: &mut Cursor<'_>) -> Parsed<LetDecl> {
     let docs = attributes(cursor)?;
-    bindings::let_(cursor, docs, &[])
+    cursor.parser().locals.scoped(|| bindings::let_(cursor, docs, &[]))
 }
 
 /// `field: Type` or `field: Type = value`

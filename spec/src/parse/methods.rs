@@ -1,153 +1,156 @@
-//! Rust's methods and casts on numbers: `a.saturating_add(b)`, `a.min(b)`, `a as u32`.
+//! What can follow a value: `.field`, `[index]`, `.method(...)` and `as u32`.
 
-use super::condition::patterns::ASCII_CLASSES;
+mod lists;
+mod numbers;
+mod options;
+
+pub(super) use numbers::from_bytes;
+
 use super::cursor::Cursor;
-use super::operand::{
-    MAX_OPERATORS, arithmetic, in_parentheses, negative, operand, second_argument, too_many_operators,
-};
-use super::{Parsed, unknown_word};
-use crate::ast::{ArithmeticDecl, LimitedDecl, LiteralDecl, Operand, Overflow};
+use super::operand::{MAX_OPERATORS, in_parentheses, too_many_operators};
+use super::recovery::is_punct;
+use super::{Parsed, control, unknown_word, unsupported};
+use crate::ast::{Extent, LimitedDecl, Operand, Overflow, Selector};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Arithmetic, Name, SpanId, is_narrowed_integer};
-use proc_macro2::{Delimiter, Ident, TokenTree};
+use crate::ir::{Name, SpanId};
+use proc_macro2::{Delimiter, Group, TokenTree};
 
-const METHODS: [(&str, Arithmetic, Option<Overflow>); 8] = [
-    ("saturating_add", Arithmetic::Add, Some(Overflow::Saturate)),
-    ("saturating_sub", Arithmetic::Sub, Some(Overflow::Saturate)),
-    ("saturating_mul", Arithmetic::Mul, Some(Overflow::Saturate)),
-    ("wrapping_add", Arithmetic::Add, Some(Overflow::Wrap)),
-    ("wrapping_sub", Arithmetic::Sub, Some(Overflow::Wrap)),
-    ("wrapping_mul", Arithmetic::Mul, Some(Overflow::Wrap)),
-    ("min", Arithmetic::Min, None),
-    ("max", Arithmetic::Max, None),
-];
+/// The methods that give their receiver: a declaration has no references.
+const COPIES: [&str; 6] = ["clone", "copied", "cloned", "as_ref", "to_vec", "ok"];
 
-/// The other methods, most of which stand for several operations.
-const COMPOUND_METHODS: [&str; 7] =
-    ["clamp", "abs", "abs_diff", "div_euclid", "rem_euclid", "wrapping_div", "wrapping_rem"];
+/// The methods of other languages, for which a condition has a correction.
+const FOREIGN: [&str; 3] = ["isEmpty", "includes", "has"];
 
-/// Returns true for a method that makes a condition of a path.
-pub(super) fn is_test(method: &Ident) -> bool {
-    let tests = ["is_some", "is_none", "is_empty", "isEmpty", "contains", "includes", "has"];
-    tests.into_iter().chain(ASCII_CLASSES.map(|(name, _)| name)).any(|test| method == test)
+/// A call whose name has been consumed. Its arguments are parsed by whoever knows the method.
+struct MethodCall {
+    receiver: Operand,
+    name: Name,
 }
 
-/// Applies the methods that follow a value.
+/// Applies the fields, indices and methods that follow a value.
 pub(super) fn calls(cursor: &mut Cursor<'_>, mut value: Operand) -> Parsed<Operand> {
     for _ in 0..MAX_OPERATORS {
-        if !cursor.peek_method() || matches!(cursor.peek_second(), Some(TokenTree::Ident(word)) if is_test(word)) {
+        unsupported::refuse_postfix(cursor)?;
+        let at = cursor.location();
+        value = if let Some(index) = cursor.take_group(Delimiter::Bracket) {
+            value.part(at, Selector::Index(self::index(cursor, &index)?))
+        } else if matches!(cursor.peek_second(), Some(TokenTree::Ident(name)) if FOREIGN.iter().any(|it| name == it))
+            && cursor.peek_method()
+        {
             return Ok(value);
-        }
-        value = within_limit(method(cursor, value)?)?;
+        } else if cursor.peek_method() {
+            within_limit(method(cursor, value)?)?
+        } else if cursor.take_dot_of_field() {
+            field(value, field_name(cursor)?)
+        } else {
+            return Ok(value);
+        };
     }
     Err(too_many_operators(cursor.location()).into())
 }
 
-/// Applies the casts that follow a value.
+/// The content of the brackets after an array or a list
+pub(super) fn index(cursor: &mut Cursor<'_>, brackets: &Group) -> Parsed<Operand> {
+    let tokens = Vec::from_iter(brackets.stream());
+    if tokens.windows(2).any(|pair| pair.iter().all(|token| is_punct(token, '.'))) {
+        return Err(unsupported::slice(cursor.last_location()).into());
+    }
+    in_parentheses(cursor, brackets, control::expression)
+}
+
+/// `name` or `0`, after a dot
+fn field_name(cursor: &mut Cursor<'_>) -> Parsed<Name> {
+    let Some(syn::Lit::Int(index)) = cursor.peek_literal() else { return cursor.name("a field") };
+    let at = cursor.location();
+    cursor.next();
+    Ok(Name { text: index.base10_digits().to_owned(), at })
+}
+
+fn field(value: Operand, name: Name) -> Operand {
+    match value {
+        Operand::Path(path) => Operand::Path(path.field(&name)),
+        other => other.part(name.at, Selector::Field(name)),
+    }
+}
+
+/// Applies the casts that follow a value. As in Rust, the number wraps around.
 pub(super) fn casts(cursor: &mut Cursor<'_>, mut value: Operand) -> Parsed<Operand> {
     for _ in 0..MAX_OPERATORS {
         if !matches!(cursor.peek_second(), Some(TokenTree::Ident(_))) || cursor.take_word("as").is_none() {
             return Ok(value);
         }
-        value = within_limit(cast(cursor, value)?)?;
+        super::unsupported::refuse_cast(cursor)?;
+        let number = Operand::Conversion(cursor.parser().number_type(cursor.name("an integer type")?), Box::new(value));
+        value = within_limit(Operand::Limited(Box::new(LimitedDecl { overflow: Overflow::Wrap, number })))?;
     }
     Err(too_many_operators(cursor.location()).into())
 }
 
 /// Limits the operators across parentheses, because each method or cast becomes up to four levels of a tree.
-fn within_limit(value: Operand) -> Parsed<Operand> {
-    if value.operators() > 2 * MAX_OPERATORS { Err(too_many_operators(value.location()).into()) } else { Ok(value) }
+fn within_limit(mut value: Operand) -> Parsed<Operand> {
+    if value.operators() > 2 * MAX_OPERATORS || Extent::is_beyond_limit(value.extent()) {
+        return Err(too_many_operators(value.location()).into());
+    }
+    Ok(value)
 }
 
 /// `.wrapping_add(b)`
 fn method(cursor: &mut Cursor<'_>, receiver: Operand) -> Parsed<Operand> {
-    cursor.punct(".")?;
-    let Name { text, at } = cursor.name("a method")?;
-    if COMPOUND_METHODS.contains(&text.as_str()) {
-        let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
-        return in_parentheses(cursor, &group, |arguments| compound(&text, at, receiver, arguments));
-    }
+    let (name, arguments) = name_and_arguments(cursor)?;
+    let families: [(&[&str], Family); 3] =
+        [(&numbers::names(), numbers::call), (&options::NAMES, options::call), (&lists::NAMES, lists::call)];
 
-    let Some((_, operator, overflow)) = METHODS.into_iter().find(|(name, ..)| *name == text) else {
-        let known = [&METHODS.map(|it| it.0)[..], &COMPOUND_METHODS].concat();
-        let problem = unknown_word(&text, at, format!("there is no method `{text}`"), "methods of numbers", &known);
-        let help = advice(&text).map(str::to_owned);
-        return Err(if help.is_some() { problem.maybe_help(help).fix(Vec::new()) } else { problem }.into());
+    if COPIES.contains(&name.as_str()) {
+        return in_parentheses(cursor, &arguments, |_| Ok(receiver));
+    }
+    if matches!(name.as_str(), "iter" | "into_iter") {
+        return lists::iteration(cursor, receiver, name.at);
+    }
+    let Some((_, call)) = families.iter().find(|(names, _)| names.contains(&name.as_str())) else {
+        return Err(unknown_method(&name, &families.map(|(names, _)| names).concat()).into());
     };
-
-    let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
-    let number = arithmetic(operator, at, receiver, in_parentheses(cursor, &group, operand)?);
-    Ok(match overflow {
-        Some(overflow) => Operand::Limited(Box::new(LimitedDecl { overflow, number })),
-        None => number,
+    in_parentheses(cursor, &arguments, |inside| {
+        let value = call(MethodCall { receiver, name }, inside)?;
+        inside.take_punct(",");
+        Ok(value)
     })
 }
 
-fn compound(method: &str, at: SpanId, receiver: Operand, arguments: &mut Cursor<'_>) -> Parsed<Operand> {
-    match method {
-        "clamp" => {
-            let raised = arithmetic(Arithmetic::Max, at, receiver, operand(arguments)?);
-            Ok(arithmetic(Arithmetic::Min, at, raised, second_argument(arguments)?))
+/// Parses the arguments of a call, and returns its value.
+type Family = fn(MethodCall, &mut Cursor<'_>) -> Parsed<Operand>;
+
+/// `.name(arguments)`. The types in `.name::<T>(...)` are skipped.
+fn name_and_arguments(cursor: &mut Cursor<'_>) -> Parsed<(Name, Group)> {
+    cursor.punct(".")?;
+    let name = cursor.name("a method")?;
+    if cursor.take_punct("::").is_some() {
+        while !cursor.peek_group(Delimiter::Parenthesis) && cursor.next().is_some() {}
+    }
+    Ok((name, cursor.group(Delimiter::Parenthesis, "`(`")?))
+}
+
+fn unknown_method(Name { text, at }: &Name, known: &[&str]) -> Diagnostic {
+    let help = match text.as_str() {
+        "into" | "try_into" => "name the type: `u32::from(x)`, `u8::try_from(x)` or `x as u32`",
+        "pow" => "multiply the number by itself, or write `1 << n`",
+        "rotate_left" | "rotate_right" | "swap_bytes" | "to_be_bytes" | "to_le_bytes" => {
+            "write it with `<<`, `>>` and `|`"
         }
-        "abs_diff" => absolute(at, arithmetic(Arithmetic::Sub, at, receiver, operand(arguments)?)),
-        "div_euclid" => Ok(euclidean(Arithmetic::Div, at, receiver, operand(arguments)?)),
-        "rem_euclid" => Ok(euclidean(Arithmetic::Rem, at, receiver, operand(arguments)?)),
-        "wrapping_div" => toward_zero(Arithmetic::Div, at, receiver, operand(arguments)?),
-        "wrapping_rem" => toward_zero(Arithmetic::Rem, at, receiver, operand(arguments)?),
-        _ => absolute(at, receiver),
-    }
+        "leading_zeros" | "trailing_zeros" | "ilog2" | "next_power_of_two" | "is_power_of_two" => {
+            "declare it as a function, with `match` or with operations on bits"
+        }
+        "checked_shl" | "checked_shr" | "wrapping_shl" | "wrapping_shr" | "checked_div" | "checked_rem" => {
+            "test the right operand, as in `if n < 64 { x << n } else { 0 }`"
+        }
+        "push_front" => "keep the list in the other order, with `push` and `pop_front`",
+        "take" | "replace" => "read the field, and `set` or `clear` it",
+        "elapsed" | "duration_since" => "subtract two instants: `now - self.since`",
+        _ => return unknown_word(text, *at, format!("there is no method `{text}`"), "methods", known),
+    };
+    unsupported_method(text, *at, help)
 }
 
-fn euclidean(operator: Arithmetic, at: SpanId, left: Operand, right: Operand) -> Operand {
-    Operand::Arithmetic(Box::new(ArithmeticDecl { operator, at, left, right, is_euclidean: true }))
-}
-
-/// Creates `max(a, 0) / b - max(-a, 0) / b`, or the same with `%`. A divisor is positive, so nothing wraps around.
-fn toward_zero(operator: Arithmetic, at: SpanId, dividend: Operand, divisor: Operand) -> Parsed<Operand> {
-    check_repeatable(at, &dividend)?;
-    check_repeatable(at, &divisor)?;
-    let above = euclidean(operator, at, at_least_zero(at, dividend.clone()), divisor.clone());
-    let below = euclidean(operator, at, at_least_zero(at, negative(at, dividend)), divisor);
-    Ok(arithmetic(Arithmetic::Sub, at, above, below))
-}
-
-fn at_least_zero(at: SpanId, value: Operand) -> Operand {
-    arithmetic(Arithmetic::Max, at, value, Operand::Literal(at, LiteralDecl::Int(0)))
-}
-
-/// Creates `max(max(a, -a), 0)`; the zero tells the range analysis the sign.
-fn absolute(at: SpanId, value: Operand) -> Parsed<Operand> {
-    check_repeatable(at, &value)?;
-    Ok(at_least_zero(at, arithmetic(Arithmetic::Max, at, value.clone(), negative(at, value))))
-}
-
-/// Limits a value that is written twice, because nested calls double in size.
-fn check_repeatable(at: SpanId, value: &Operand) -> Parsed<()> {
-    if value.has_aggregate() || 2 * value.operators() > MAX_OPERATORS {
-        let problem =
-            Diagnostic::new(Code::NestingTooDeep, at, "this method takes no count, no sum and no value this long");
-        return Err(problem.help("write two cases, one for each sign").into());
-    }
-    Ok(())
-}
-
-/// Returns what stands for a well-known method of Rust.
-fn advice(method: &str) -> Option<&'static str> {
-    Some(match method {
-        "push" | "push_back" => "write `set { list = append(self.list, value) }`",
-        "unwrap" => "require `is some` before it, and then read the value itself",
-        "unwrap_or" | "map_or" | "is_some_and" => "test `is some` in a guard, and write another one for `is none`",
-        "clone" => "remove it: values are copied where they are needed",
-        "iter" => "write `all x in list: ...`, `some x in list: ...` or `sum(x for x in list)`",
-        _ => return None,
-    })
-}
-
-/// `u8`, after `as`. As in Rust, the number wraps around. The widest types keep it as it is.
-fn cast(cursor: &mut Cursor<'_>, value: Operand) -> Parsed<Operand> {
-    let ty = cursor.parser().number_type(cursor.name("an integer type")?);
-    let is_widest = ty.text == "Int" || is_narrowed_integer(&ty.text);
-    let number = Operand::Conversion(ty, Box::new(value));
-    Ok(if is_widest { number } else { Operand::Limited(Box::new(LimitedDecl { overflow: Overflow::Wrap, number })) })
+fn unsupported_method(name: &str, at: SpanId, help: &str) -> Diagnostic {
+    Diagnostic::new(Code::Syntax, at, format!("the method `{name}` is not supported")).help(help)
 }

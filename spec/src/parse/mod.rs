@@ -29,30 +29,36 @@ mod bindings;
 mod bound;
 mod command;
 mod condition;
+mod constant_types;
+mod control;
 mod cursor;
 mod entity;
 mod habits;
 mod impossible;
 mod items;
 mod literal;
+mod locals;
 mod machine;
 mod methods;
 mod operand;
 mod outside;
+mod pattern;
 mod recovery;
 mod rule;
+mod rust_calls;
 mod rust_types;
 mod table;
 mod token;
 mod transition;
 mod types;
+mod unsupported;
 mod view;
 mod wire;
 
-use crate::ast::{Context, Operand};
+use crate::ast::{Context, Operand, TypeDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink, Spans};
-use crate::ir::{Name, SpanId};
+use crate::ir::{Name, PointerWidth, SpanId};
 use crate::name_map::{NameMap, NameSet};
 use crate::source::MAX_NESTING;
 use crate::spelling::nearest;
@@ -63,6 +69,10 @@ use std::cell::{Cell, RefCell};
 pub(crate) use condition::INSTEAD_OF_DELETED;
 #[cfg(feature = "checks")]
 pub(crate) use token::with_self_as;
+
+pub(crate) use locals::too_large;
+pub(crate) use token::words_in;
+pub(crate) use unsupported::misplaced_call;
 
 /// The result of a parsing function: the syntax node, or the first error in it.
 type Parsed<T> = Result<T, Box<Diagnostic>>;
@@ -76,6 +86,7 @@ struct Parser<'a> {
     skipped_words: RefCell<NameSet>,
     /// The value of each constant, and the location of its name.
     constants: RefCell<NameMap<(Operand, SpanId)>>,
+    constant_types: constant_types::ConstantTypes,
     /// Each use of a constant or a `let`, with the location of its declaration.
     constant_uses: RefCell<Vec<(Name, SpanId)>>,
     bindings: bindings::Bindings,
@@ -87,7 +98,13 @@ struct Parser<'a> {
     new_integers: RefCell<Vec<Name>>,
     /// The number of reported problems after which the text was read as it was meant.
     corrections: Cell<usize>,
-    is_machine: Cell<bool>,
+    locals: locals::Locals,
+    /// The names of all functions.
+    functions: RefCell<NameSet>,
+    rust_calls: rust_calls::RustCalls,
+    /// The types of arrays that have not been declared yet.
+    new_arrays: RefCell<Vec<TypeDecl>>,
+    pointer_width: PointerWidth,
     vocabulary: RefCell<machine::vocabulary::Vocabulary>,
     state_data: RefCell<machine::state_data::StateData>,
 }
@@ -134,7 +151,12 @@ impl Parser<'_> {
 
 /// Parses a declaration. Also returns the words of all skipped text. Returns `None` if the context itself could not be
 /// parsed; the sink has the reason.
-pub(crate) fn parse(tokens: TokenStream, spans: &Spans, sink: &Sink) -> Option<(Context, NameSet)> {
+pub(crate) fn parse(
+    tokens: TokenStream,
+    pointer_width: PointerWidth,
+    spans: &Spans,
+    sink: &Sink,
+) -> Option<(Context, NameSet)> {
     if let Some(span) = first_too_deep(&tokens) {
         sink.add(nested_too_deep(spans.add(span)));
         return None;
@@ -145,13 +167,18 @@ pub(crate) fn parse(tokens: TokenStream, spans: &Spans, sink: &Sink) -> Option<(
         depth: Cell::new(0),
         skipped_words: RefCell::default(),
         constants: RefCell::default(),
+        constant_types: constant_types::ConstantTypes::default(),
         constant_uses: RefCell::default(),
         bindings: bindings::Bindings::default(),
         newtypes: RefCell::default(),
         type_names: RefCell::default(),
         new_integers: RefCell::default(),
         corrections: Cell::new(0),
-        is_machine: Cell::new(false),
+        locals: locals::Locals::default(),
+        functions: RefCell::default(),
+        rust_calls: rust_calls::RustCalls::default(),
+        new_arrays: RefCell::default(),
+        pointer_width,
         vocabulary: RefCell::default(),
         state_data: RefCell::default(),
     };
@@ -202,12 +229,14 @@ fn unknown_word(word: &str, at: SpanId, message: String, what: &str, known: &[&s
 
 /// `context name @ "version" { items }` or `machine Name @ "version" { parts }`
 fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
+    let items_above = take_items_above(cursor);
     let (attributes, mut rust) = attributes::with_rust(cursor)?;
     let is_machine = cursor.take_word("machine").is_some();
     if !is_machine && cursor.take_word("context").is_none() {
         return Err(cursor.expected("`context` or `machine`").into());
     }
     let name = if is_machine { cursor.name("a machine")? } else { context_name(cursor)? };
+    unsupported::refuse_generics(cursor, "machines")?;
     let version = match cursor.take_punct("@") {
         Some(_) => Some(cursor.text("a version in quotes")?),
         None => None,
@@ -219,6 +248,7 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
         version,
         wire: Vec::new(),
         constants: Vec::new(),
+        functions: Vec::new(),
         constant_uses: Vec::new(),
         let_uses: Vec::new(),
         actors: Vec::new(),
@@ -237,7 +267,7 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
     };
 
     let parser = cursor.parser();
-    let mut inside = Cursor::inside(parser, &body);
+    let mut inside = Cursor::inside(parser, &body).preceded_by(items_above);
     if is_machine {
         rust.move_derives_to(&mut context.attributes);
         machine::machine(&mut inside, &mut context, rust.sealed.take().map(|(_, seal)| seal));
@@ -252,9 +282,24 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
     // Text after the context is an error of its own. The context stays valid.
     if !cursor.is_empty() {
         let problem = Diagnostic::new(Code::Syntax, cursor.location(), "this follows the end of the context");
-        parser.sink.add(problem.help("one declaration holds one context"));
+        parser.sink.add(problem.help("one declaration holds one context; move a type or a function into it"));
     }
     Ok(context)
+}
+
+/// Consumes the constants, functions and types that stand above a machine or a context, as they would in a module of Rust.
+fn take_items_above(cursor: &mut Cursor<'_>) -> Vec<TokenTree> {
+    const KEYWORDS: [&str; 7] = ["const", "fn", "enum", "struct", "record", "newtype", "type"];
+    let mut tokens = cursor.rest().to_vec();
+    let starts_item = |cursor: &Cursor<'_>| {
+        let word = cursor.rest().iter().find(|token| matches!(token, TokenTree::Ident(_)));
+        matches!(word, Some(TokenTree::Ident(word)) if KEYWORDS.iter().any(|keyword| word == keyword))
+    };
+    while starts_item(cursor) {
+        cursor.next_item();
+    }
+    tokens.truncate(tokens.len() - cursor.rest().len());
+    tokens
 }
 
 /// `example.shop`

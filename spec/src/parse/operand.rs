@@ -1,26 +1,66 @@
-//! Operands: paths, constants, numbers over rows, and arithmetic. `*`, `/` and `%` bind tighter than `+` and `-`.
+//! Operands: paths, constants, numbers over rows, and arithmetic. The operators have the precedence of Rust.
 
-use super::cursor::Cursor;
-use super::literal::{literal, take_record_constant};
+use super::cursor::{Cursor, without_raw};
+use super::literal::{constant, take_record_constant};
 use super::recovery::is_punct;
-use super::{Parsed, bindings, condition, methods, unknown_word};
+use super::rust_calls;
+use super::{
+    Parsed, Parser, bindings, command, condition, constant_types, control, methods, pattern, unknown_word, unsupported,
+};
 use crate::ast::{
-    Aggregate, AggregateDecl, ArithmeticDecl, Calendar, CalendarDecl, LiteralDecl, Operand, PathDecl, RecordDecl,
+    Aggregate, AggregateDecl, ArithmeticDecl, BitOperator, Calendar, CalendarDecl, CompoundForm, Constructor,
+    LiteralDecl, Operand, PathDecl, RecordDecl, ValueDecl, nth_field,
 };
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit};
-use crate::ir::{Arithmetic, Name, SpanId};
-use proc_macro2::{Delimiter, Group, TokenTree};
+use crate::ir::{Arithmetic, BitOperation, Name, SpanId};
+use proc_macro2::{Delimiter, Group, Spacing, TokenTree};
 
 /// The maximum number of operators in one operand. It limits the depth of the syntax tree.
 pub(super) const MAX_OPERATORS: usize = 100;
 
-const SUMS: [(&str, Arithmetic); 2] = [("+", Arithmetic::Add), ("-", Arithmetic::Sub)];
-const PRODUCTS: [(&str, Arithmetic); 3] = [("*", Arithmetic::Mul), ("/", Arithmetic::Div), ("%", Arithmetic::Rem)];
+/// The binary operators, from the loosest to the tightest.
+const LEVELS: [&[(&str, Operator)]; 6] = [
+    &[("|", Operator::Bits(BitOperator::Each(BitOperation::Or)))],
+    &[("^", Operator::Bits(BitOperator::Each(BitOperation::Xor)))],
+    &[("&", Operator::Bits(BitOperator::Each(BitOperation::And)))],
+    &[("<<", Operator::Bits(BitOperator::Left)), (">>", Operator::Bits(BitOperator::Right))],
+    &[("+", Operator::Arithmetic(Arithmetic::Add)), ("-", Operator::Arithmetic(Arithmetic::Sub))],
+    &[
+        ("*", Operator::Arithmetic(Arithmetic::Mul)),
+        ("/", Operator::Arithmetic(Arithmetic::Div)),
+        ("%", Operator::Arithmetic(Arithmetic::Rem)),
+    ],
+];
+
+/// The level of `+` and `-`.
+const SUMS: usize = 4;
+
+/// The most elements of an array.
+pub(super) const MAX_LENGTH: i128 = 256;
+
 const FUNCTIONS: [(&str, Arithmetic); 2] = [("min", Arithmetic::Min), ("max", Arithmetic::Max)];
 const CALENDAR: [(&str, Calendar); 2] = [("months", Calendar::Months), ("next", Calendar::Next)];
 
-/// `a + b * c`, or a single term
+#[derive(Clone, Copy)]
+enum Operator {
+    Arithmetic(Arithmetic),
+    Bits(BitOperator),
+}
+
+impl Operator {
+    fn apply(self, parser: &Parser<'_>, at: SpanId, mut left: Operand, right: Operand) -> Operand {
+        if matches!(self, Self::Bits(BitOperator::Left | BitOperator::Right)) {
+            constant_types::restore(parser, &mut left);
+        }
+        match self {
+            Self::Arithmetic(operator) => arithmetic(operator, at, left, right),
+            Self::Bits(operator) => CompoundForm::Bits(operator, left, right).at(at),
+        }
+    }
+}
+
+/// `a | b + c * d`, or a single term
 pub(super) fn operand(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
     let first = term(cursor)?;
     operand_from(cursor, first)
@@ -28,22 +68,37 @@ pub(super) fn operand(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
 
 /// Continues an operand after its first term.
 pub(super) fn operand_from(cursor: &mut Cursor<'_>, first: Operand) -> Parsed<Operand> {
-    let mut operators = 0;
-    let mut sum = product(cursor, first, &mut operators)?;
-    while let Some((at, operator)) = take_operator(cursor, &SUMS, &mut operators)? {
-        let next = term(cursor)?;
-        let right = product(cursor, next, &mut operators)?;
-        sum = arithmetic(operator, at, sum, right);
-    }
-    Ok(sum)
+    operations(cursor, first, 0, &mut 0)
 }
 
-fn product(cursor: &mut Cursor<'_>, first: Operand, operators: &mut usize) -> Parsed<Operand> {
-    let mut product = first;
-    while let Some((at, operator)) = take_operator(cursor, &PRODUCTS, operators)? {
-        product = arithmetic(operator, at, product, term(cursor)?);
+/// An operand without operations on bits
+pub(super) fn sum(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
+    let first = term(cursor)?;
+    operations(cursor, first, SUMS, &mut 0)
+}
+
+/// Applies the operators of a level, and the tighter ones, that follow a value.
+fn operations(cursor: &mut Cursor<'_>, mut value: Operand, loosest: usize, operators: &mut usize) -> Parsed<Operand> {
+    while let Some((at, level, operator)) = take_operator(cursor, loosest) {
+        *operators += 1;
+        if *operators > MAX_OPERATORS {
+            return Err(too_many_operators(at).into());
+        }
+        let next = term(cursor)?;
+        value = operator.apply(cursor.parser(), at, value, operations(cursor, next, level + 1, operators)?);
     }
-    Ok(product)
+    Ok(value)
+}
+
+/// `+= 1`, `|= 2` or the like, if that is next. Returns the new value.
+pub(super) fn compound_assignment(cursor: &mut Cursor<'_>, old: &Operand) -> Parsed<Option<Operand>> {
+    let found = LEVELS
+        .concat()
+        .into_iter()
+        .find_map(|(text, operator)| Some((cursor.take_punct(&format!("{text}="))?, operator)));
+    found
+        .map(|(at, operator)| Ok(operator.apply(cursor.parser(), at, old.clone(), control::expression(cursor)?)))
+        .transpose()
 }
 
 pub(super) fn arithmetic(operator: Arithmetic, at: SpanId, left: Operand, right: Operand) -> Operand {
@@ -55,24 +110,26 @@ pub(super) fn negative(at: SpanId, value: Operand) -> Operand {
     arithmetic(Arithmetic::Sub, at, Operand::Literal(at, LiteralDecl::Int(0)), value)
 }
 
-/// Consumes one of these operators if it is next.
-fn take_operator(
-    cursor: &mut Cursor<'_>,
-    known: &[(&str, Arithmetic)],
-    operators: &mut usize,
-) -> Parsed<Option<(SpanId, Arithmetic)>> {
-    // `->` and `+=` are other operators.
-    if cursor.is_followed_by('>') || cursor.is_followed_by('=') {
-        return Ok(None);
-    }
-    let found = known.iter().find_map(|(text, operator)| Some((cursor.take_punct(text)?, *operator)));
-    if let Some((at, _)) = found {
-        *operators += 1;
-        if *operators > MAX_OPERATORS {
-            return Err(too_many_operators(at).into());
+/// Consumes an operator of this level or a tighter one, if it is next.
+fn take_operator(cursor: &mut Cursor<'_>, loosest: usize) -> Option<(SpanId, usize, Operator)> {
+    let TokenTree::Punct(first) = cursor.peek()? else { return None };
+    let is_shift = matches!(first.as_char(), '<' | '>');
+    // `->`, `+=`, `&&` and `||` are other operators.
+    let is_other = match cursor.rest().get(1 + usize::from(is_shift)) {
+        Some(TokenTree::Punct(next)) => {
+            matches!(next.as_char(), '>' | '=')
+                || matches!(
+                    (first.as_char(), next.as_char(), first.spacing()),
+                    ('&', '&', Spacing::Joint) | ('|', '|', _)
+                )
         }
+        _ => false,
+    };
+    if is_other {
+        return None;
     }
-    Ok(found)
+    let mut operators = (loosest..LEVELS.len()).flat_map(|level| LEVELS[level].iter().map(move |it| (level, it)));
+    operators.find_map(|(level, (text, operator))| Some((cursor.take_punct(text)?, level, *operator)))
 }
 
 pub(super) fn too_many_operators(at: SpanId) -> Diagnostic {
@@ -82,20 +139,34 @@ pub(super) fn too_many_operators(at: SpanId) -> Diagnostic {
 
 /// A primary with its methods, its sign and its casts. As in Rust, they apply in that order.
 pub(super) fn term(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
-    let at = cursor.location();
-    let value = if is_negated_value(cursor) {
-        cursor.next();
-        negative(at, with_methods(cursor)?)
-    } else {
-        with_methods(cursor)?
-    };
+    let value = signed(cursor)?;
     methods::casts(cursor, value)
+}
+
+/// A primary with its methods, after any `-` and `!`. There are no references, so `&` and `*` have no effect.
+fn signed(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
+    while cursor.take_punct("&").or_else(|| cursor.take_punct("*")).is_some() {}
+    let at = cursor.location();
+    if is_negated_value(cursor) {
+        cursor.next();
+        return Ok(negative(at, cursor.parser().nested(cursor, signed)?));
+    }
+    if cursor.take_punct("!").is_some() {
+        let mut inverted = cursor.parser().nested(cursor, signed)?;
+        constant_types::restore(cursor.parser(), &mut inverted);
+        return Ok(CompoundForm::Not(inverted).at(at));
+    }
+    with_methods(cursor)
 }
 
 /// Returns true before a minus that is no part of a literal or a constant.
 fn is_negated_value(cursor: &Cursor<'_>) -> bool {
     match cursor.rest() {
         [minus, TokenTree::Group(_), ..] => is_punct(minus, '-'),
+        [minus, TokenTree::Punct(next), ..] => is_punct(minus, '-') && "!*".contains(next.as_char()),
+        [minus, TokenTree::Ident(_), TokenTree::Group(index), ..] if index.delimiter() == Delimiter::Bracket => {
+            is_punct(minus, '-')
+        }
         [minus, TokenTree::Ident(word), ..] => {
             is_punct(minus, '-') && !cursor.parser().constants.borrow().contains(&word.to_string())
         }
@@ -107,41 +178,168 @@ fn is_negated_value(cursor: &Cursor<'_>) -> bool {
 fn with_methods(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
     let at = cursor.location();
     let has_minus = cursor.peek().is_some_and(|token| is_punct(token, '-'));
-    let mut value = primary(cursor, at)?;
+    let value = primary(cursor, at)?;
     if has_minus && cursor.peek_method() {
         let problem = Diagnostic::new(Code::Syntax, at, "in Rust, this minus would apply to the result of the method");
         return Err(problem
             .help(format!("write `({value})` to negate the number, or subtract the result from 0"))
             .into());
     }
-    if let Operand::Path(path) = &value
-        && let Some((dot, _)) = cursor.take_method(&["len"])
-    {
-        let edits = vec![Edit::before(at, "len("), Edit::replace(dot, cursor.last_location(), ")")];
-        cursor.parser().correct_rust(dot, "a value has no methods", &format!("len({path})"), edits);
-        value = length(at, path.clone());
-    }
     methods::calls(cursor, value)
 }
 
-/// A path, a literal, a record, an aggregate, `min(a, b)`, `Money(a)` or `(a + b)`
+/// A path, a literal, a record, a list, a call, `if`, `match` or something in parentheses
 fn primary(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Operand> {
     if let Some(named) = bindings::take_operand(cursor)? {
         return Ok(named);
     }
-    if let Some(literal) = literal(cursor)? {
-        return Ok(Operand::Literal(at, literal));
+    if let Some(value) = keyword_expression(cursor, at)? {
+        return Ok(value);
+    }
+    if control::is_block_next(cursor) {
+        return control::next_block(cursor, false);
+    }
+    unsupported::refuse_expression(cursor)?;
+    if let Some(constant) = constant(cursor, at)? {
+        return Ok(constant);
     }
     if let Some(group) = cursor.take_group(Delimiter::Parenthesis) {
-        return in_parentheses(cursor, &group, operand);
+        return parenthesized(cursor, &group, at);
+    }
+    if let Some(value) = command::take_collection(cursor)? {
+        return Ok(value.into_operand(at));
     }
     if let Some(duration) = rust_duration(cursor, at)? {
         return Ok(duration);
     }
-    if cursor.peek_second().is_some_and(is_parenthesized) || is_from(cursor) {
+    if let Some(constructor) = take_constructor(cursor, false)? {
+        return built(cursor, constructor, at);
+    }
+    if cursor.peek_second().is_some_and(is_parenthesized) || is_path_call(cursor.rest()) {
         return call(cursor, at);
     }
     record_value(cursor)?.map_or_else(|| path(cursor).map(Operand::Path), Ok)
+}
+
+/// `if`, `match` or a macro, if one is next
+fn keyword_expression(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Option<Operand>> {
+    let has_block =
+        cursor.rest().iter().any(|token| matches!(token, TokenTree::Group(it) if it.delimiter() == Delimiter::Brace));
+    let parse = match (cursor.peek_any_word().as_deref(), cursor.rest()) {
+        (Some("if"), _) if has_block => control::if_,
+        (Some("match"), _) if has_block => control::match_,
+        (Some(name @ ("matches" | "unreachable" | "panic")), [_, mark, TokenTree::Group(arguments), ..])
+            if is_punct(mark, '!') =>
+        {
+            let arguments = arguments.clone();
+            (0..3).for_each(|_| _ = cursor.next());
+            return match name {
+                "matches" => in_parentheses(cursor, &arguments, |inside| control::matches(inside, at)).map(Some),
+                _ => Ok(Some(CompoundForm::Panic("this").at(at))),
+            };
+        }
+        _ => return Ok(None),
+    };
+    cursor.next();
+    cursor.parser().nested(cursor, |cursor| parse(cursor, at, false)).map(Some)
+}
+
+/// `(value)`, `(a, b)` or `(a..b).contains(&x)`
+fn parenthesized(cursor: &mut Cursor<'_>, group: &Group, at: SpanId) -> Parsed<Operand> {
+    let tokens = Vec::from_iter(group.stream());
+    let is_range = tokens.windows(2).any(|pair| pair.iter().all(|token| is_punct(token, '.')));
+    if is_range && let Some((_, argument)) = cursor.take_method(&["contains"]) {
+        let range = in_parentheses(cursor, group, |inside| pattern::range(inside, operand))?;
+        let test = range.test(&in_parentheses(cursor, &argument, operand)?);
+        return Ok(test.map_or(Operand::truth(at, true), |test| test.into_operand(at)));
+    }
+    let parser = cursor.parser();
+    let mut inside = Cursor::inside(parser, group);
+    let first = parser.locals.scoped(|| condition::condition(&mut inside))?.into_operand(at);
+    if inside.take_punct(",").is_none() {
+        return inside.end("`)`").map(|()| first);
+    }
+    let parts = std::iter::once(first).chain(arguments(inside)?);
+    Ok(CompoundForm::Built(Constructor::Tuple, numbered(parts)).at(at))
+}
+
+/// `a, b`
+pub(super) fn arguments(mut inside: Cursor<'_>) -> Parsed<Vec<Operand>> {
+    let parser = inside.parser();
+    let argument = |mut piece: Cursor<'_>| {
+        let value = parser.nested(&mut piece, control::expression)?;
+        piece.finish().map(|()| value)
+    };
+    inside.split(',').into_iter().map(argument).collect()
+}
+
+fn numbered(parts: impl IntoIterator<Item = Operand>) -> Vec<(Name, Operand)> {
+    parts.into_iter().enumerate().map(|(index, part)| (nth_field(index, part.location()), part)).collect()
+}
+
+/// `Some`, `None` or a variant, if one is next. In a value, a variant counts only before its fields. In a pattern, every
+/// word that is no constant counts.
+pub(super) fn take_constructor(cursor: &mut Cursor<'_>, is_pattern: bool) -> Parsed<Option<Constructor>> {
+    let parser = cursor.parser();
+    let Some(first) = cursor.peek_any_word() else { return Ok(None) };
+    let qualified = cursor.peek_qualified().map(|(ty, variant)| format!("{ty}::{variant}"));
+    let name = qualified.as_ref().unwrap_or(&first);
+    let is_variant = parser.vocabulary.borrow().variants.contains(name);
+    let is_taken = parser.type_names.borrow().contains(name) || parser.constants.borrow().contains(name);
+    let has_fields = match cursor.rest().get(if qualified.is_some() { 4 } else { 1 }) {
+        Some(TokenTree::Group(group)) if group.delimiter() == Delimiter::Brace => {
+            is_pattern || !(cursor.is_before_block || cursor.ends_with_block)
+        }
+        next => next.is_some_and(is_parenthesized),
+    };
+
+    let built_in = match name.as_str() {
+        "Some" if has_fields => Some(Constructor::Some),
+        "None" => Some(Constructor::None),
+        _ => None,
+    };
+    if !is_variant && !is_taken && built_in.is_some() {
+        cursor.next();
+        return Ok(built_in);
+    }
+    let is_word = is_pattern && qualified.is_none() && !is_taken && first.starts_with(char::is_uppercase);
+    let counts = if is_pattern {
+        is_variant || is_word
+    } else {
+        has_fields && parser.vocabulary.borrow().variants_with_data.contains(name) && !is_taken
+    };
+    if counts { variant(cursor).map(|word| Some(Constructor::Variant(word))) } else { Ok(None) }
+}
+
+/// `(a, b)` or `{ a: 1, b }`, after a constructor
+fn built(cursor: &mut Cursor<'_>, constructor: Constructor, at: SpanId) -> Parsed<Operand> {
+    if matches!(constructor, Constructor::None) {
+        return Ok(Operand::none(at));
+    }
+    let fields = match cursor.take_group(Delimiter::Parenthesis) {
+        Some(group) if matches!(constructor, Constructor::Some) => {
+            numbered([in_parentheses(cursor, &group, control::expression)?])
+        }
+        Some(group) => numbered(arguments(Cursor::inside(cursor.parser(), &group))?),
+        None => {
+            let present = |(name, value): (Name, Option<Operand>)| {
+                let value = value.unwrap_or_else(|| Operand::none(name.at));
+                (name, value)
+            };
+            record_fields(cursor)?.into_iter().map(present).collect()
+        }
+    };
+    Ok(CompoundForm::Built(constructor, fields).at(at))
+}
+
+/// Returns true before `a::b(...)`.
+fn is_path_call(tokens: &[TokenTree]) -> bool {
+    match tokens {
+        [TokenTree::Ident(_), first, second, rest @ ..] if is_punct(first, ':') && is_punct(second, ':') => {
+            rest.get(1).is_some_and(is_parenthesized) || is_path_call(rest)
+        }
+        _ => false,
+    }
 }
 
 /// `Duration::from_secs(n)` or `Duration::from_millis(n)`, if one is next
@@ -168,30 +366,11 @@ pub(super) fn length(at: SpanId, list: PathDecl) -> Operand {
     Operand::Conversion(Name { text: "len".to_owned(), at }, Box::new(Operand::Path(list)))
 }
 
-/// `now()` or `Some(a)`, after the name
-fn foreign_call(cursor: &mut Cursor<'_>, name: &Name, group: &Group) -> Parsed<Option<Operand>> {
-    let parser = cursor.parser();
-    if name.text.eq_ignore_ascii_case("now") && group.stream().is_empty() {
-        parser.correct(
-            name.at,
-            "`now` is not a function",
-            "now",
-            vec![Edit::replace(name.at, cursor.last_location(), "now")],
-        );
-        return Ok(Some(Operand::Path(PathDecl::of(vec![Name { text: "now".to_owned(), at: name.at }]))));
-    }
-    if name.text != "Some" || parser.has_newtype("Some") {
-        return Ok(None);
-    }
-
-    let value = in_parentheses(cursor, group, operand)?;
-    let (open, close) = parser.brackets(group);
-    let edits = match value {
-        Operand::Arithmetic(_) => vec![Edit::replace(name.at, name.at, "")],
-        _ => vec![Edit::replace(name.at, open, ""), Edit::replace(close, close, "")],
-    };
-    parser.correct_rust(name.at, "a value that is present needs no `Some`", &value.to_string(), edits);
-    Ok(Some(value))
+/// `now()`, after its parentheses
+fn foreign_now(cursor: &Cursor<'_>, name: &Name) -> Operand {
+    let edits = vec![Edit::replace(name.at, cursor.last_location(), "now")];
+    cursor.parser().correct(name.at, "`now` is not a function", "now", edits);
+    Operand::Path(PathDecl::of(vec![Name { text: "now".to_owned(), at: name.at }]))
 }
 
 /// `PersonId { tenant, name = input.user }` or the name of such a constant, if one is next
@@ -200,15 +379,20 @@ pub(super) fn record_value(cursor: &mut Cursor<'_>) -> Parsed<Option<Operand>> {
         return Ok(take_record_constant(cursor));
     }
     let name = cursor.name("a record")?;
-    let body = cursor.group(Delimiter::Brace, "`{` and the fields")?;
+    Ok(Some(Operand::Record(Box::new(RecordDecl { name, fields: record_fields(cursor)?, selects_rows: false }))))
+}
 
+/// `{ tenant, name = input.user }`
+fn record_fields(cursor: &mut Cursor<'_>) -> Parsed<Vec<(Name, Option<Operand>)>> {
+    let body = cursor.group(Delimiter::Brace, "`{` and the fields")?;
     let parser = cursor.parser();
     let mut fields = Vec::new();
     for mut piece in Cursor::inside(parser, &body).split_fields() {
+        unsupported::refuse_record_update(&piece)?;
         fields.push(parser.nested(&mut piece, field_value)?);
         piece.finish()?;
     }
-    Ok(Some(Operand::Record(Box::new(RecordDecl { name, fields, selects_rows: false }))))
+    Ok(fields)
 }
 
 /// `name = input.user`, `name = none`, or `name` for `name = input.name`
@@ -224,10 +408,12 @@ fn field_value(cursor: &mut Cursor<'_>) -> Parsed<(Name, Option<Operand>)> {
     if cursor.take_word("none").is_some() {
         return Ok((field, None));
     }
-    Ok((field, Some(operand(cursor)?)))
+    let value = control::expression(cursor)?;
+    let is_none = matches!(value.form(), Some(CompoundForm::Value(ValueDecl::None(_))));
+    Ok((field, if is_none { None } else { Some(value) }))
 }
 
-/// Parses the whole text in parentheses, one nesting level deeper.
+/// Parses the whole text in brackets, one nesting level deeper.
 pub(super) fn in_parentheses<T>(
     cursor: &mut Cursor<'_>,
     group: &Group,
@@ -235,29 +421,58 @@ pub(super) fn in_parentheses<T>(
 ) -> Parsed<T> {
     let mut inside = Cursor::inside(cursor.parser(), group);
     let parsed = cursor.parser().nested(&mut inside, parse)?;
-    inside.end("`)`")?;
+    inside.end(&inside.end.found)?;
     Ok(parsed)
 }
 
 /// `count(...)`, `sum(...)`, `unique(...)`, `min(a, b)`, `max(a, b)`, `months(a, n)`, `next(a, d)`, or a conversion
 /// such as `Money(a)`
 fn call(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Operand> {
+    if cursor.peek_any_word().is_some_and(|word| cursor.parser().functions.borrow().contains(without_raw(&word)))
+        && cursor.peek_qualified().is_none()
+    {
+        let name = cursor.name("a function")?;
+        let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
+        if cursor.parser().rust_calls.has_signature(&name) {
+            return rust_calls::call(cursor.parser(), &name, &group);
+        }
+        return Ok(CompoundForm::Call(name, arguments(Cursor::inside(cursor.parser(), &group))?).at(at));
+    }
     for (word, function) in [("count", Aggregate::Count), ("sum", Aggregate::Sum), ("unique", Aggregate::Unique)] {
         if cursor.take_word(word).is_some() {
             return aggregate(cursor, function, at).map(|aggregate| Operand::Aggregate(Box::new(aggregate)));
         }
     }
-    let name = cursor.name("a value")?;
-    if cursor.take_punct("::").is_some() {
-        cursor.word("from")?;
+    let parser = cursor.parser();
+    let mut path = vec![cursor.any_name("a value")?];
+    while cursor.take_punct("::").is_some() {
+        path.push(cursor.any_name("a function")?);
     }
     let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
-    if let Some(value) = foreign_call(cursor, &name, &group)? {
-        return Ok(value);
+    let words: Vec<_> = path.iter().map(Name::as_str).collect();
+    let name = match words[..] {
+        [_] | [_, "from"] => path[0].clone(),
+        [_, "try_from"] => {
+            let number = Operand::Conversion(
+                parser.number_type(path[0].clone()),
+                Box::new(in_parentheses(cursor, &group, operand)?),
+            );
+            return Ok(CompoundForm::IfItFits(number).at(at));
+        }
+        [_, order @ ("from_be_bytes" | "from_le_bytes")] => {
+            return in_parentheses(cursor, &group, |inside| {
+                methods::from_bytes(inside, &path[0], order == "from_be_bytes")
+            });
+        }
+        [.., "cmp", "min" | "max"] => path[path.len() - 1].clone(),
+        _ => return rust_calls::call(parser, &Name { text: words.join("::"), at }, &group),
+    };
+    if name.text.eq_ignore_ascii_case("now") && group.stream().is_empty() {
+        return Ok(foreign_now(cursor, &name));
     }
     let function = FUNCTIONS.iter().find(|(word, _)| *word == name.text);
     in_parentheses(cursor, &group, |inside| {
-        let first = operand(inside)?;
+        let first = control::expression(inside)?;
         // Before a single value, these words are declared types.
         if let Some((_, function)) = CALENDAR.into_iter().find(|(word, _)| *word == name.text && inside.peek_comma()) {
             let step = second_argument(inside)?;
@@ -330,38 +545,36 @@ pub(super) fn path(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
         return Ok(named);
     }
 
+    if cursor.peek_qualified().is_some() {
+        return variant(cursor);
+    }
+
     let is_input = cursor.peek_bare_input();
     let mut names = vec![cursor.any_name("a value")?];
-    let start = names[0].at;
-    let mut qualifier = None;
     if is_input {
-        names.insert(0, Name { text: "input".to_owned(), at: start });
-    } else if let Some(colons) = cursor.take_punct("::") {
-        let ty = std::mem::replace(&mut names[0], cursor.name("a variant")?);
-        if cursor.parser().vocabulary.borrow().variants.contains(&format!("{ty}::{}", names[0])) {
-            qualifier = Some(Box::new(ty));
-        } else {
-            let message = "a variant or a state is named without its type";
-            cursor.parser().correct(start, message, names[0].as_str(), vec![Edit::replace(start, colons, "")]);
-        }
+        names.insert(0, Name { text: "input".to_owned(), at: names[0].at });
     }
-    let key = match cursor.take_group(Delimiter::Bracket) {
-        Some(_) if is_input => return Err(no_index(cursor.last_location()).into()),
-        Some(group) => Some(Box::new(row_key(cursor, &group)?)),
-        None => None,
-    };
-    while cursor.take_dot_of_field() {
+    let key = if is_input { None } else { cursor.take_group(Delimiter::Bracket) };
+    let key = key.map(|group| row_key(cursor, &group).map(Box::new)).transpose()?;
+    while matches!(cursor.peek_second(), Some(TokenTree::Ident(name)) if name != "await") && cursor.take_dot_of_field()
+    {
         names.push(cursor.name("a field")?);
     }
-    if cursor.parser().is_machine.get() && cursor.peek_group(Delimiter::Bracket) {
-        return Err(no_index(cursor.location()).into());
-    }
-    Ok(PathDecl { key, names, qualifier })
+    Ok(PathDecl { key, names, qualifier: None })
 }
 
-fn no_index(at: SpanId) -> Diagnostic {
-    let problem = Diagnostic::new(Code::Syntax, at, "a list has no index");
-    problem.help("test its head with `first x in list: ...`, or keep the element in a field")
+/// `Fast` or `Mode::Fast`
+fn variant(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
+    let first = cursor.any_name("a value")?;
+    let Some(colons) = cursor.take_punct("::") else { return Ok(PathDecl::of(vec![first])) };
+    let name = cursor.name("a variant")?;
+    let parser = cursor.parser();
+    if parser.vocabulary.borrow().variants.contains(&format!("{first}::{name}")) {
+        return Ok(PathDecl { qualifier: Some(Box::new(first)), ..PathDecl::of(vec![name]) });
+    }
+    let message = "a variant or a state is named without its type";
+    parser.correct(first.at, message, name.as_str(), vec![Edit::replace(first.at, colons, "")]);
+    Ok(PathDecl::of(vec![name]))
 }
 
 /// The key of a row inside the brackets of `Entity[...]`.

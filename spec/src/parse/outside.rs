@@ -7,6 +7,7 @@ use crate::ast::{Context, OutsideItems};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::Boundary;
+use crate::name_map::NameSet;
 use proc_macro2::Delimiter;
 
 /// The items that may name anything, inside the service or outside it.
@@ -24,9 +25,15 @@ pub(super) fn all_items<'a>(cursor: &Cursor<'a>, items: Vec<Cursor<'a>>, context
     for name in own.iter().chain(&foreign).filter_map(|item| item.name_after_keyword("newtype")) {
         parser.newtypes.borrow_mut().insert(name);
     }
-    for keyword in ["newtype", "enum", "record", "external", "type"] {
+    for keyword in ["newtype", "enum", "record", "struct", "external", "type"] {
         for name in own.iter().chain(&foreign).filter_map(|item| item.name_after_keyword(keyword)) {
             parser.type_names.borrow_mut().insert(name);
+        }
+    }
+    for item in own.iter().chain(&foreign) {
+        parser.vocabulary.borrow_mut().add_words_of(item);
+        if let Some(name) = item.name_after_keyword("fn") {
+            parser.functions.borrow_mut().insert(name);
         }
     }
 
@@ -72,9 +79,11 @@ pub(super) fn all_items<'a>(cursor: &Cursor<'a>, items: Vec<Cursor<'a>>, context
 
 /// Parses an item, and reports its error.
 pub(super) fn one_item(mut item: Cursor<'_>, context: &mut Context) {
-    let parsed = items::item(&mut item, context).and_then(|()| item.finish());
-    item.parser().recover(&item, parsed);
-    item.parser().declare_integers(context);
+    let parser = item.parser();
+    let parsed = parser.locals.scoped(|| items::item(&mut item, context)).and_then(|()| item.finish());
+    parser.vocabulary.borrow_mut().bare_inputs = NameSet::default();
+    parser.recover(&item, parsed);
+    parser.declare_integers(context);
 }
 
 /// `outside name { items }`. Returns the items, which are parsed later.

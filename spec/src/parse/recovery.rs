@@ -12,6 +12,9 @@ impl<'a> Cursor<'a> {
     pub(super) fn next_item(&mut self) -> Option<Cursor<'a>> {
         self.peek()?;
         let mut taken = self.leading_attributes();
+        if matches!(self.peek_second(), Some(TokenTree::Ident(word)) if word == "fn") {
+            self.take_word("const");
+        }
         // The item's own keyword and name cannot start the next item.
         let head = taken.len() + 2;
         let needs_semicolon = self.peek_any_word().is_some_and(|word| items::ends_at_semicolon(&word));

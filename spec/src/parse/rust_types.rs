@@ -2,22 +2,25 @@
 
 use super::cursor::Cursor;
 use super::{Parsed, Parser};
-use crate::ast::{Attributes, Context, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
+use crate::ast::{Attributes, Context, FieldDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef, nth_field};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{KnownType, Name, RustType, SpanId, is_narrowed_integer, rust_integer_range};
+use crate::ir::{KnownType, Name, RustType, SpanId, TypeOrigin, rust_integer_range};
 use crate::sort::sort;
 use crate::spelling::quoted;
 use proc_macro2::{Delimiter, TokenTree};
 
 impl Parser<'_> {
+    /// Returns the range of a Rust integer other than `i64`.
+    pub(super) fn integer_range(&self, name: &str) -> Option<(i128, i128)> {
+        rust_integer_range(name, self.pointer_width)
+    }
+
     /// Notes the first use of a Rust integer, unless the declaration has a type of that name.
     pub(super) fn note_integer(&self, ty: &TypeRef) {
         match ty {
             TypeRef::List(item) | TypeRef::Set(item) => self.note_integer(item),
-            // Only a machine can refuse the values of these that are no `Int`.
-            TypeRef::Named(name) if is_narrowed_integer(&name.text) && !self.is_machine.get() => {}
-            TypeRef::Named(name) if rust_integer_range(&name.text).is_some() => {
+            TypeRef::Named(name) if self.integer_range(&name.text).is_some() => {
                 if self.type_names.borrow_mut().insert(name.as_str()) {
                     self.new_integers.borrow_mut().push(name.clone());
                 }
@@ -26,10 +29,10 @@ impl Parser<'_> {
         }
     }
 
-    /// Replaces `bool` and `i64` in a machine, unless it has a type of that name.
+    /// Replaces `bool` and `i64`, unless the declaration has a type of that name.
     pub(super) fn base_type(&self, name: Name) -> Name {
         let text = match name.as_str() {
-            _ if !self.is_machine.get() || self.type_names.borrow().contains(&name.text) => return name,
+            _ if self.type_names.borrow().contains(&name.text) => return name,
             "bool" => "Bool",
             "i64" => "Int",
             _ => return name,
@@ -43,19 +46,35 @@ impl Parser<'_> {
         self.base_type(name)
     }
 
-    /// Declares a newtype with a range for each integer that was noted.
+    /// Returns the type `[element; length]`, which is a record with a field for each index.
+    pub(super) fn array_type(&self, element: &TypeRef, length: usize, at: SpanId) -> TypeRef {
+        self.note_integer(element);
+        let name = Name { text: format!("[{element}; {length}]"), at };
+        if self.type_names.borrow_mut().insert(name.as_str()) {
+            let field = |index| FieldDecl {
+                attributes: Attributes::default(),
+                name: nth_field(index, at),
+                ty: element.clone(),
+                optional: false,
+                wire: None,
+            };
+            let kind = TypeDeclKind::Record((0..length).map(field).collect());
+            self.new_arrays.borrow_mut().push(TypeDecl {
+                origin: TypeOrigin::Array,
+                ..TypeDecl::new(Attributes::default(), name.clone(), kind)
+            });
+        }
+        TypeRef::Named(name)
+    }
+
+    /// Declares the arrays that were noted, and a newtype with a range for each such integer.
     pub(super) fn declare_integers(&self, context: &mut Context) {
+        context.types.append(&mut self.new_arrays.borrow_mut());
         for name in self.new_integers.take() {
-            let range = rust_integer_range(&name.text);
+            let range = self.integer_range(&name.text);
             let range = range.map(|(low, high)| RangeDecl { at: name.at, low, high, is_duration: false });
             let kind = TypeDeclKind::Newtype(named_type("Int", name.at), range);
-            context.types.push(TypeDecl {
-                attributes: Attributes::default(),
-                name,
-                kind,
-                rust: None,
-                is_rust_integer: true,
-            });
+            context.types.push(TypeDecl { is_rust_integer: true, ..TypeDecl::new(Attributes::default(), name, kind) });
         }
     }
 }
@@ -91,7 +110,7 @@ pub(super) fn rust_type(cursor: &mut Cursor<'_>, attributes: Attributes, context
     } else {
         TypeDeclKind::External(path.text)
     };
-    context.types.push(TypeDecl { attributes, name, kind, rust: Some(rust), is_rust_integer: false });
+    context.types.push(TypeDecl { rust: Some(rust), ..TypeDecl::new(attributes, name, kind) });
     Ok(())
 }
 

@@ -70,7 +70,7 @@ fn brackets(delimiter: Delimiter) -> (&'static str, &'static str) {
 }
 
 /// Lists the words in the order of the text, including those inside brackets.
-pub(super) fn words_in(tokens: &[TokenTree]) -> Vec<String> {
+pub(crate) fn words_in(tokens: &[TokenTree]) -> Vec<String> {
     let mut words = Vec::new();
     let mut open = tokens.to_vec();
     while let Some(token) = open.pop() {

@@ -2,6 +2,7 @@
 
 use super::attributes::attributes;
 use super::cursor::Cursor;
+use super::recovery::is_punct;
 use super::token::words_in;
 use super::{Parsed, Parser, command, condition, entity, operand, types};
 use crate::ast::{
@@ -12,6 +13,9 @@ use crate::diagnostics::{Diagnostic, Edit};
 use crate::ir::Name;
 use proc_macro2::{Delimiter, TokenTree};
 
+/// The name of the function that creates a machine.
+pub(super) const CONSTRUCTOR: &str = "new";
+
 /// The methods of every machine that a transition could be named after.
 const METHODS: [&str; 4] = ["new", "new_with", "state", "into_any"];
 
@@ -19,6 +23,8 @@ pub(super) struct Transition {
     pub(super) attributes: Attributes,
     pub(super) name: Name,
     pub(super) inputs: Vec<FieldDecl>,
+    /// The inputs for the results of Rust functions.
+    pub(super) results: Vec<FieldDecl>,
     /// The inputs that are stored, or whose names occur in the guard or the effects.
     used_inputs: Vec<String>,
     pub(super) from: FromStates,
@@ -33,12 +39,33 @@ pub(super) struct Transition {
 
 /// `name(inputs): From -> To { values } due instant when guard => effects`
 pub(super) fn transition(cursor: &mut Cursor<'_>, machine: &EntityDecl) -> Parsed<Transition> {
+    let (transition, results) = cursor.parser().rust_calls.collecting(|| without_results(cursor, machine));
+    let mut transition = transition?;
+    let sets = transition
+        .effects
+        .iter()
+        .filter_map(|effect| if let EffectDecl::Set(_, sets) = effect { Some(sets) } else { None });
+    let sets: Vec<_> = sets.flatten().collect();
+    transition.results =
+        results.into_iter().map(|result| result.into_input(&sets, &machine.fields)).collect::<Parsed<_>>()?;
+    match (&transition.due, transition.results.first()) {
+        (Some(_), Some(result)) => Err(super::misplaced_call(result.name.at).into()),
+        _ => Ok(transition),
+    }
+}
+
+fn without_results(cursor: &mut Cursor<'_>, machine: &EntityDecl) -> Parsed<Transition> {
     let parser = cursor.parser();
     let problems = parser.problems();
     let attributes = attributes(cursor)?;
-    let name = transition_name(cursor)?;
+    let is_constructor = cursor.peek_word(CONSTRUCTOR)
+        && !cursor.is_followed_by(':')
+        && cursor.rest().get(2).is_none_or(|next| !is_punct(next, ':'));
+    let name = if is_constructor { cursor.name("`new`")? } else { transition_name(cursor)? };
     let (inputs, mut sets) = inputs(cursor, machine)?;
-    cursor.punct(":")?;
+    if !is_constructor {
+        cursor.punct(":")?;
+    }
 
     parser.begin_part(cursor.rest(), &inputs);
     let is_used = |name: &String| {
@@ -47,22 +74,29 @@ pub(super) fn transition(cursor: &mut Cursor<'_>, machine: &EntityDecl) -> Parse
     let used_inputs = inputs.iter().map(|input| input.name.text.clone()).filter(is_used).collect();
     parser.vocabulary.borrow_mut().inherit_words(&name);
 
+    if is_constructor {
+        return constructor(cursor, Transition::constructor(attributes, name, inputs, used_inputs), sets);
+    }
     let from = entity::from(cursor)?;
     let to = cursor.take_punct("->").map(|_| cursor.name("the state the transition ends in")).transpose()?;
-    if to.is_some() && cursor.peek_group(Delimiter::Brace) {
-        sets.extend(command::values(cursor, Some(&PathDecl::own_row(name.at)))?);
-    }
+    let fields = if to.is_some() { cursor.take_group(Delimiter::Brace) } else { None };
     let due = deadline(cursor, machine)?;
 
     let mut tests = vec![parser.in_states(None, name.at, from.clone())];
-    let when = cursor.take_word("when").or_else(|| cursor.take_word("if"));
-    if when.or_else(|| cursor.take_foreign_word(&["if", "where"], "when")).is_some() {
+    if command::take_when(cursor) {
         tests.push(condition::condition(cursor)?);
+    }
+
+    // These values can read what the guard binds.
+    if let Some(fields) = fields {
+        let mut braces = Cursor::over_tokens(parser, vec![fields.into()], cursor.end.clone());
+        sets.extend(command::values(&mut braces, Some(&PathDecl::own_row(name.at)))?);
     }
 
     let guard = ConditionDecl::all(tests);
     let effects = written_effects(cursor, &name)?;
-    let mut transition = Transition { attributes, name, inputs, used_inputs, from, to, due, guard, effects };
+    let mut transition =
+        Transition { attributes, name, inputs, results: Vec::new(), used_inputs, from, to, due, guard, effects };
     // After an error, a value that seems to be missing may be the one that was skipped.
     if parser.problems() == problems {
         transition.complete_effects(sets, parser)?;
@@ -70,6 +104,28 @@ pub(super) fn transition(cursor: &mut Cursor<'_>, machine: &EntityDecl) -> Parse
         transition.effects.retain(|effect| !matches!(effect, EffectDecl::Set(_, values) if values.is_empty()));
     }
     Ok(transition)
+}
+
+/// `when guard => effects`, after `new(inputs)`
+fn constructor(cursor: &mut Cursor<'_>, mut new: Transition, mut sets: Vec<AssignDecl>) -> Parsed<Transition> {
+    if command::take_when(cursor) {
+        new.guard = ConditionDecl::all(vec![new.guard, condition::condition(cursor)?]);
+    }
+    for effect in written_effects(cursor, &new.name)? {
+        match effect {
+            EffectDecl::Set(_, more) => sets.extend(more),
+            EffectDecl::Reject(..) => new.effects.push(effect),
+            _ => {
+                return Err(Diagnostic::new(Code::BadEffect, effect.location(), "`new` only sets fields, or rejects")
+                    .help("move this to a transition")
+                    .into());
+            }
+        }
+    }
+    if new.effects.is_empty() {
+        new.effects.push(EffectDecl::Set(new.name.at, sets));
+    }
+    Ok(new)
 }
 
 /// `(inputs)`, if they are next. Also returns the assignments that store some of them.
@@ -206,10 +262,35 @@ fn written_effects(cursor: &mut Cursor<'_>, transition: &Name) -> Parsed<Vec<Eff
 }
 
 impl Transition {
-    /// Adds `sets` and the changes to the fields of states, unless the transition rejects.
+    /// `new`, without a guard and without effects.
+    fn constructor(attributes: Attributes, name: Name, inputs: Vec<FieldDecl>, used_inputs: Vec<String>) -> Self {
+        let guard = ConditionDecl::Exists(name.at, false);
+        Self {
+            attributes,
+            name,
+            inputs,
+            results: Vec::new(),
+            used_inputs,
+            from: FromStates::Any,
+            to: None,
+            due: None,
+            guard,
+            effects: Vec::new(),
+        }
+    }
+
+    /// Returns true if its only effect is `reject`.
+    pub(super) fn only_rejects(&self) -> bool {
+        self.to.is_none() && matches!(self.effects[..], [EffectDecl::Reject(..)])
+    }
+
+    /// Adds `sets` and the changes to the fields of states, unless the transition only rejects.
     fn complete_effects(&mut self, mut sets: Vec<AssignDecl>, parser: &Parser<'_>) -> Parsed<()> {
         if let Some(reject) = self.effects.iter().find(|effect| matches!(effect, EffectDecl::Reject(..))) {
-            return self.check_rejection(reject);
+            self.check_rejection(reject)?;
+        }
+        if self.only_rejects() {
+            return Ok(());
         }
 
         let mut clears = Vec::new();
@@ -233,9 +314,15 @@ impl Transition {
 
     fn check_rejection(&self, reject: &EffectDecl) -> Parsed<()> {
         let (message, help) = if self.due.is_some() {
-            ("a timer that rejects would stay due for ever", "go to another state, and `emit` an event")
-        } else if self.to.is_some() || self.effects.len() > 1 {
-            ("a transition that rejects changes nothing", "remove its `->` and its other effects, or `emit` an event")
+            ("a timer has no caller that could get an error", "go to another state, and `emit` an event")
+        } else if self
+            .effects
+            .iter()
+            .filter(|effect| matches!(effect, EffectDecl::Emit(..) | EffectDecl::Reject(..)))
+            .count()
+            > 1
+        {
+            ("a transition that rejects returns only its error", "put the data into the error")
         } else {
             return Ok(());
         };

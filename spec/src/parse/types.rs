@@ -3,13 +3,16 @@
 use super::attributes::attributes;
 use super::cursor::Cursor;
 use super::literal::{Quantity, quantity};
+use super::operand::MAX_LENGTH;
 use super::rust_types::named_type;
-use super::{Parsed, Parser};
-use crate::ast::{Attributes, FieldDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
+use super::{Parsed, Parser, literal, operand, unsupported};
+use crate::ast::{
+    Attributes, FieldDecl, LiteralDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef, nth_field,
+};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit, TokenEdge};
 use crate::foreign_words;
-use crate::ir::{Name, rust_integer_range};
+use crate::ir::{IntRange, Name, PointerWidth, TypeOrigin, VariantData, rust_integer_range};
 use proc_macro2::{Delimiter, TokenTree};
 
 /// `name: Type?` or `name: Type as "wireName"`
@@ -40,18 +43,13 @@ pub(super) fn field(cursor: &mut Cursor<'_>) -> Parsed<FieldDecl> {
     Ok(FieldDecl { attributes, name, ty, optional, wire })
 }
 
-/// `Type` or `Type?`. The flag is true for the latter.
-fn optional_type(cursor: &mut Cursor<'_>) -> Parsed<(TypeRef, bool)> {
+/// `Type`, `Type?` or `Option<Type>`. The flag is true for the last two.
+pub(super) fn optional_type(cursor: &mut Cursor<'_>) -> Parsed<(TypeRef, bool)> {
     let message = "an optional value has no type of its own";
-    if cursor.is_followed_by('<')
-        && let Some(at) = cursor.take_word("Option")
-    {
-        let open = cursor.punct("<")?;
+    if cursor.is_followed_by('<') && cursor.take_word("Option").is_some() {
+        cursor.punct("<")?;
         let ty = type_(cursor)?;
-        let close = cursor.punct(">")?;
-        let edits = vec![Edit::replace(at, open, ""), Edit::replace(close, close, "?")];
-        cursor.parser().correct_rust(at, message, &format!("{ty}?"), edits);
-        return Ok((ty, true));
+        return cursor.punct(">").map(|_| (ty, true));
     }
 
     let ty = type_(cursor)?;
@@ -75,14 +73,17 @@ pub(super) fn fields(cursor: &mut Cursor<'_>, delimiter: Delimiter) -> Parsed<Ve
     Ok(parser.parse_each(Cursor::inside(parser, &body).split_fields(), field))
 }
 
-/// `Name`, `List<Type>`, `Set<Type>` or `ref Entity`
+/// `Name`, `List<Type>`, `Set<Type>`, `[Type; 4]` or `ref Entity`
 pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
-    if matches!(cursor.peek(), Some(TokenTree::Punct(it)) if it.as_char() == '&')
-        || cursor.peek_group(Delimiter::Bracket)
-    {
-        let help = "write `List<T>`, or name a Rust type with `type`; a typed row can `carry` a borrowed value";
-        return Err(cursor.expected("a type").help(help).into());
+    let at = cursor.location();
+    if let Some(brackets) = cursor.take_group(Delimiter::Bracket) {
+        return operand::in_parentheses(cursor, &brackets, |inside| {
+            let element = type_(inside)?;
+            let Some(_) = inside.take_punct(";") else { return Ok(TypeRef::List(Box::new(element))) };
+            Ok(inside.parser().array_type(&element, array_length(inside)?, at))
+        });
     }
+    unsupported::refuse_type(cursor)?;
 
     let mut name = cursor.name("a type")?;
     if name.text == "ref" {
@@ -111,20 +112,23 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
     }
 
     let meant = match name.as_str() {
-        "Vec" | "Array" => Some("List"),
+        "Vec" | "VecDeque" | "Array" => Some("List"),
         "HashSet" | "BTreeSet" => Some("Set"),
         _ => None,
     };
     if let Some(meant) = meant {
-        let edit = Edit::replace(name.at, name.at, meant);
-        let is_generated = matches!(name.as_str(), "Vec" | "BTreeSet");
-        let correct = if is_generated { Parser::correct_rust } else { Parser::correct };
-        correct(cursor.parser(), name.at, format!("no type is called `{name}`"), &format!("{meant}<T>"), vec![edit]);
+        if matches!(name.as_str(), "Array" | "HashSet" | "VecDeque") {
+            let right = if meant == "List" { "Vec" } else { "BTreeSet" };
+            let edit = Edit::replace(name.at, name.at, right);
+            cursor.parser().correct(name.at, format!("no type is called `{name}`"), &format!("{right}<T>"), vec![edit]);
+        }
         meant.clone_into(&mut name.text);
     }
     if !matches!(name.text.as_str(), "List" | "Set" | "Option") {
         let message = format!("`{name}` takes no type in `<>`");
-        return Err(Diagnostic::new(Code::Syntax, name.at, message).help("only `List<T>` and `Set<T>` do").into());
+        return Err(Diagnostic::new(Code::Syntax, name.at, message)
+            .help("only `Vec<T>`, `BTreeSet<T>` and `Option<T>` do; keep a map as a `Vec` of records")
+            .into());
     }
     let element = cursor.parser().nested(cursor, type_)?;
     if name.text == "Option" {
@@ -139,6 +143,19 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
     Ok(if name.text == "Set" { TypeRef::Set(Box::new(element)) } else { TypeRef::List(Box::new(element)) })
 }
 
+/// The constant after the `;` of an array
+pub(super) fn array_length(cursor: &mut Cursor<'_>) -> Parsed<usize> {
+    let length = operand::operand(cursor)?;
+    if let LiteralDecl::Int(length @ 1..=MAX_LENGTH) = literal::evaluate(&length, None, cursor.parser().sink)?
+        && let Ok(length) = length.try_into()
+    {
+        return Ok(length);
+    }
+    let problem =
+        Diagnostic::new(Code::NestingTooDeep, length.location(), format!("an array has 1 to {MAX_LENGTH} elements"));
+    Err(problem.help("keep a larger buffer in your own code, and only its indices in the declaration").into())
+}
+
 /// `newtype Name(Base);` or `newtype Name(Int in 1..=10);`
 pub(super) fn newtype(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<TypeDecl> {
     let name = cursor.name("a type")?;
@@ -150,16 +167,17 @@ pub(super) fn newtype(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
         None => None,
     };
     inside.end("`)`")?;
-    Ok(TypeDecl { attributes, name, kind: wrapping(ty, range, cursor.parser())?, rust: None, is_rust_integer: false })
+    Ok(TypeDecl::new(attributes, name, wrapping(ty, range, cursor.parser())?))
 }
 
-/// Reads a newtype of `u8` in a machine as one of `Int in 0..=255`.
+/// Reads a newtype of `u8` as one of `Int in 0..=255`.
 fn wrapping(base: TypeRef, range: Option<RangeDecl>, parser: &Parser<'_>) -> Parsed<TypeDeclKind> {
     if let TypeRef::Named(Name { text, at }) = &base
-        && parser.is_machine.get()
         && !parser.type_names.borrow().contains(text)
-        && let Some((low, high)) = rust_integer_range(text)
+        && let Some((low, high)) = rust_integer_range(text, PointerWidth::Narrow)
     {
+        // The newtype holds an `i64`, on every target.
+        let high = high.min(IntRange::INT.high);
         let range = range.unwrap_or(RangeDecl { at: *at, low, high, is_duration: false });
         if range.low < low || range.high > high {
             let problem = Diagnostic::new(Code::OutOfRange, range.at, format!("this range is wider than `{text}`"));
@@ -196,29 +214,73 @@ pub(super) fn range_from(cursor: &mut Cursor<'_>, low: Quantity) -> Parsed<Range
     }
 }
 
-/// `enum Name { A, B }`
-pub(super) fn enum_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<TypeDecl> {
+/// `enum Name { A, B(u8), C { field: Type } }`. One with data becomes an enum of its variants, and a record with one of
+/// these and with the fields of all.
+pub(super) fn enum_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<Vec<TypeDecl>> {
     let before = cursor.parser().problems();
     let name = cursor.name("a type")?;
+    unsupported::refuse_generics(cursor, "enums")?;
     let body = cursor.group(Delimiter::Brace, "`{` and the variants")?;
     let parser = cursor.parser();
-    let variants = parser.parse_each(Cursor::inside(parser, &body).split(','), |piece| {
-        let attributes = self::attributes(piece)?;
-        if let Some(allow) = attributes.allows.first() {
-            let problem = Diagnostic::new(Code::UnknownLint, allow.code.at, "no lint applies to a variant");
-            return Err(problem.help("put it before the enum").into());
-        }
-        Ok((piece.name("a variant")?, attributes.docs))
-    });
+    let (variants, data): (Vec<_>, Vec<_>) =
+        parser.parse_each(Cursor::inside(parser, &body).split(','), variant).into_iter().unzip();
     let whole = parser.problems() == before;
-    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Enum(variants, whole), rust: None, is_rust_integer: false })
+    if data.iter().all(Vec::is_empty) {
+        return Ok(vec![TypeDecl::new(attributes, name, TypeDeclKind::Enum(variants, whole))]);
+    }
+
+    let tags = Name { text: format!("{name}{}", TypeOrigin::TAG_SUFFIX), at: name.at };
+    let tag = Name { text: TypeOrigin::TAG.to_owned(), at: name.at };
+    let mut fields = vec![FieldDecl {
+        attributes: Attributes::default(),
+        name: tag,
+        ty: TypeRef::Named(tags.clone()),
+        optional: false,
+        wire: None,
+    }];
+    let mut shapes = Vec::new();
+    for ((variant, _), own) in variants.iter().zip(data) {
+        shapes.push(VariantData { first: fields.len(), names: own.iter().map(|field| field.name.clone()).collect() });
+        fields.extend(
+            own.into_iter().map(|field| FieldDecl { name: VariantData::field_name(variant, &field.name), ..field }),
+        );
+    }
+    Ok(vec![
+        TypeDecl {
+            origin: TypeOrigin::Tag,
+            ..TypeDecl::new(Attributes::default(), tags, TypeDeclKind::Enum(variants, whole))
+        },
+        TypeDecl { origin: TypeOrigin::Enum(shapes), ..TypeDecl::new(attributes, name, TypeDeclKind::Record(fields)) },
+    ])
+}
+
+/// `A`, `B(u8)` or `C { field: Type }`. Returns its name and documentation, and its fields.
+fn variant(cursor: &mut Cursor<'_>) -> Parsed<((Name, String), Vec<FieldDecl>)> {
+    let attributes = attributes(cursor)?;
+    if let Some(allow) = attributes.allows.first() {
+        let problem = Diagnostic::new(Code::UnknownLint, allow.code.at, "no lint applies to a variant");
+        return Err(problem.help("put it before the enum").into());
+    }
+    let name = cursor.name("a variant")?;
+    unsupported::refuse_discriminant(cursor)?;
+    let mut data = if cursor.peek_group(Delimiter::Brace) { fields(cursor, Delimiter::Brace)? } else { Vec::new() };
+    if let Some(group) = cursor.take_group(Delimiter::Parenthesis) {
+        for mut piece in Cursor::inside(cursor.parser(), &group).split(',') {
+            let name = nth_field(data.len(), piece.location());
+            let (ty, optional) = optional_type(&mut piece)?;
+            piece.finish()?;
+            cursor.parser().note_integer(&ty);
+            data.push(FieldDecl { attributes: Attributes::default(), name, ty, optional, wire: None });
+        }
+    }
+    Ok(((name, attributes.docs), data))
 }
 
 /// `record Name { field: Type, ... }`
 pub(super) fn record(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<TypeDecl> {
     let name = cursor.name("a type")?;
     let fields = fields(cursor, Delimiter::Brace)?;
-    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Record(fields), rust: None, is_rust_integer: false })
+    Ok(TypeDecl::new(attributes, name, TypeDeclKind::Record(fields)))
 }
 
 /// `external Name = "other.context.Name";`
@@ -226,7 +288,7 @@ pub(super) fn external(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parse
     let name = cursor.name("a type")?;
     cursor.punct("=")?;
     let home = cursor.text("the type's full name in its own context, in quotes")?;
-    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::External(home), rust: None, is_rust_integer: false })
+    Ok(TypeDecl::new(attributes, name, TypeDeclKind::External(home)))
 }
 
 /// `event Name { field: Type, ... }` or `event Name internal unordered { field: Type, ... }`
@@ -249,7 +311,7 @@ pub(super) fn error(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<P
     Ok(PayloadDecl { attributes, name, is_internal: false, is_unordered: false, fields })
 }
 
-/// The fields of an event or an error. A context requires their braces even if there are none.
+/// The fields of an event or an error.
 fn payload_fields(cursor: &mut Cursor<'_>, name: &Name) -> Parsed<Vec<FieldDecl>> {
     if cursor.peek_group(Delimiter::Parenthesis) {
         let help = format!("give each a name, as in `{name} {{ code: u16 }}`");
@@ -258,12 +320,5 @@ fn payload_fields(cursor: &mut Cursor<'_>, name: &Name) -> Parsed<Vec<FieldDecl>
     if !cursor.is_empty() {
         return fields(cursor, Delimiter::Brace);
     }
-    let edit = Edit::after(cursor.last_location(), " {}");
-    cursor.parser().correct_rust(
-        name.at,
-        format!("`{name}` lacks the braces for its fields"),
-        &format!("{name} {{}}"),
-        vec![edit],
-    );
     Ok(Vec::new())
 }

@@ -15,6 +15,7 @@ pub(super) fn view(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<Vi
     let name = cursor.name("a view")?;
     let has_parameters = cursor.peek_group(Delimiter::Parenthesis);
     let parameters = if has_parameters { types::fields(cursor, Delimiter::Parenthesis)? } else { Vec::new() };
+    cursor.parser().begin_part(cursor.rest(), &parameters);
     cursor.word("of")?;
     let entity = cursor.name("the entity it reads")?;
     let actors = super::command::by(cursor, "the actor that reads it")?;

@@ -17,6 +17,8 @@ enum Tightness {
     All,
     /// A comparison. Comparisons cannot be chained.
     Test,
+    /// `a & b`
+    Bits,
     /// `a + b`
     Sum,
     /// `a * b`
@@ -46,6 +48,7 @@ impl Printer<'_> {
                 let row = self.root(root);
                 format!("{} in {}", if row.is_empty() { "state" } else { &row }, self.state_set(root, states))
             }
+            Expr::Position(depth) => self.index_name(*depth),
             Expr::Gone => "basis is gone".into(),
             Expr::Exists(Root::Row, true) => "present".into(),
             Expr::Exists(Root::Row, false) => "absent".into(),
@@ -86,6 +89,7 @@ impl Printer<'_> {
             Arithmetic::Min | Arithmetic::Max => {
                 return format!("{}({}, {})", operator.symbol(), self.expr(left), self.expr(right));
             }
+            Arithmetic::Bits(..) => (Tightness::Product, Tightness::Product),
             Arithmetic::Add | Arithmetic::Sub => (Tightness::Sum, Tightness::Product),
             Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem => (Tightness::Product, Tightness::Not),
         };
@@ -263,7 +267,7 @@ impl Printer<'_> {
     fn tightness(&self, expr: &Expr) -> Tightness {
         match expr {
             _ if expr.as_record_comparison().is_some() || key_parts::key_part(expr).is_some() => Tightness::Test,
-            Expr::Elements(elements) if elements.is_number() => Tightness::Atom,
+            Expr::Elements(elements) if elements.is_number() || self.reads_own_position(elements) => Tightness::Atom,
             Expr::Elements(elements) if self.sought_value(elements).is_some() => Tightness::Test,
             Expr::Quantified { .. } | Expr::Elements(_) => Tightness::Open,
             Expr::Implies(..) => Tightness::Implies,
@@ -276,6 +280,7 @@ impl Printer<'_> {
             Expr::Arithmetic(operator, left, _) if self.names_rounding(*operator, left) => Tightness::Atom,
             Expr::Arithmetic(Arithmetic::Add | Arithmetic::Sub, ..) => Tightness::Sum,
             Expr::Arithmetic(Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem, ..) => Tightness::Product,
+            Expr::Arithmetic(Arithmetic::Bits(..), ..) => Tightness::Bits,
             Expr::Not(_) => Tightness::Not,
             Expr::Arithmetic(..)
             | Expr::Convert(..)
@@ -284,6 +289,7 @@ impl Printer<'_> {
             | Expr::Literal(_)
             | Expr::Path(_)
             | Expr::Exists(..)
+            | Expr::Position(_)
             | Expr::Gone
             | Expr::Count(_)
             | Expr::Sum(..)

@@ -84,21 +84,21 @@ pub fn presence(fact: &Fact) -> &'static str {
 pub fn int_set(set: &IntSet) -> String {
     match set.ranges[..] {
         [] => "in {}".into(),
-        [(i64::MIN, i64::MAX)] => "any".into(),
+        [(IntSet::LOW, IntSet::HIGH)] => "any".into(),
         [(low, high)] if low == high => format!("= {low}"),
-        [(i64::MIN, high)] => format!("<= {high}"),
-        [(low, i64::MAX)] => format!(">= {low}"),
+        [(IntSet::LOW, high)] => format!("<= {high}"),
+        [(low, IntSet::HIGH)] => format!(">= {low}"),
         [(low, high)] => format!("in {low}..={high}"),
-        [(i64::MIN, below), (above, i64::MAX)] if below + 2 == above => format!("!= {}", below + 1),
+        [(IntSet::LOW, below), (above, IntSet::HIGH)] if below + 2 == above => format!("!= {}", below + 1),
         _ => format!("in {{{}}}", set.ranges.iter().map(range).collect::<Vec<_>>().join(", ")),
     }
 }
 
-fn range(&(low, high): &(i64, i64)) -> String {
+fn range(&(low, high): &(i128, i128)) -> String {
     match (low, high) {
         (low, high) if low == high => low.to_string(),
-        (i64::MIN, high) => format!("..={high}"),
-        (low, i64::MAX) => format!("{low}.."),
+        (IntSet::LOW, high) => format!("..={high}"),
+        (low, IntSet::HIGH) => format!("{low}.."),
         (low, high) => format!("{low}..={high}"),
     }
 }

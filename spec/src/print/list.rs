@@ -8,6 +8,18 @@ impl Printer<'_> {
         let list = self.follow(&elements.list).0;
         let name = self.root(&Root::Element(self.elements.len()));
         let inner = self.inside_list(&elements.list);
+        if self.reads_own_position(elements) {
+            let test = self.closure(elements);
+            return match &elements.query {
+                ListQuery::All => format!("{list}.iter().enumerate().all({test})"),
+                ListQuery::Some => format!("{list}.iter().enumerate().any({test})"),
+                ListQuery::First => format!("{list}.iter().enumerate().filter(|(index, _)| index == 0).any({test})"),
+                ListQuery::Count => format!("{list}.iter().enumerate().filter({test}).count()"),
+                ListQuery::Sum(summand) => {
+                    format!("{list}.iter().enumerate().filter({test}).map(|(_, {name})| {}).sum()", inner.path(summand))
+                }
+            };
+        }
         if let Some(value) = self.sought_value(elements) {
             return format!("{} in {list}", inner.expr(&value));
         }
@@ -22,6 +34,34 @@ impl Printer<'_> {
             ListQuery::Count => format!("count({each})"),
             ListQuery::Sum(summand) => format!("sum({} for {each})", inner.path(summand)),
         }
+    }
+
+    /// `list.retain(|item| ...)`
+    pub(super) fn retained(&self, kept: &Elements) -> String {
+        let (list, _) = self.follow(&kept.list);
+        format!(
+            "{list}{}.retain({})",
+            if self.reads_own_position(kept) { ".enumerate()" } else { "" },
+            self.closure(kept)
+        )
+    }
+
+    /// `|item| condition` or `|(index, item)| condition`
+    fn closure(&self, elements: &Elements) -> String {
+        let depth = self.elements.len();
+        let name = self.root(&Root::Element(depth));
+        let pattern =
+            if self.reads_own_position(elements) { format!("({}, {name})", self.index_name(depth)) } else { name };
+        format!("|{pattern}| {}", self.inside_list(&elements.list).expr(&elements.condition))
+    }
+
+    pub(super) fn reads_own_position(&self, elements: &Elements) -> bool {
+        elements.condition.contains(|part| *part == Expr::Position(self.elements.len()))
+    }
+
+    /// The name for the position of a bound element.
+    pub(super) fn index_name(&self, depth: usize) -> String {
+        if depth == 0 { "index".to_owned() } else { format!("index{}", depth + 1) }
     }
 
     /// Binds an element of a list.
@@ -45,11 +85,11 @@ impl Printer<'_> {
     /// `[a, b]`, `remove(self.tags, a)`
     pub(super) fn edited(&self, list: &ValueExpr, edits: &[(ListEdit, ValueExpr)]) -> String {
         let mut edits = edits.iter().map(|(edit, element)| (*edit, self.source(element))).peekable();
-        let start = if matches!(list, ValueExpr::Path(_)) {
-            self.source(list)
-        } else {
+        let start = if matches!(list, ValueExpr::Literal(_)) {
             let listed = std::iter::from_fn(|| edits.next_if(|(edit, _)| *edit != ListEdit::Remove));
             format!("[{}]", listed.map(|(_, element)| element).collect::<Vec<_>>().join(", "))
+        } else {
+            self.source(list)
         };
         edits.fold(start, |list, (edit, element)| format!("{}({list}, {element})", edit.name()))
     }

@@ -11,6 +11,7 @@ mod outcome;
 mod sign;
 mod view;
 
+use crate::ir::Variant;
 pub use fact::{int_set, presence};
 pub(crate) use outcome::stored_value;
 
@@ -190,6 +191,10 @@ impl<'a> Printer<'a> {
                 Literal::Int(millis) if self.system.type_def(*id).is_duration() => duration(millis),
                 _ => self.literal(base),
             },
+            Literal::Record(id, values) if self.system.is_composite(&Type::Named(*id)) => {
+                let parts = values.iter().map(|value| value.as_ref().map(|value| self.literal(value)));
+                self.composite_value(*id, values[0].as_ref(), parts)
+            }
             Literal::Record(id, values) => {
                 self.record_value(*id, values.iter().map(|value| value.as_ref().map(|value| self.literal(value))))
             }
@@ -197,6 +202,28 @@ impl<'a> Printer<'a> {
                 format!("[{}]", items.iter().map(|item| self.literal(item)).collect::<Vec<_>>().join(", "))
             }
             Literal::Json(text) => text.clone(),
+        }
+    }
+
+    /// Formats a variant with the types of its fields: `Crc(u32)`.
+    #[must_use]
+    pub fn variant(&self, variant: &Variant) -> String {
+        variant.written(&variant.fields.iter().map(|field| self.field_type(field)).collect::<Vec<_>>())
+    }
+
+    /// Formats an array or a variant, given the first field of its record and the text of each.
+    fn composite_value(
+        &self,
+        id: TypeId,
+        first: Option<&Literal>,
+        parts: impl Iterator<Item = Option<String>>,
+    ) -> String {
+        let parts: Vec<_> = parts.map(|part| part.unwrap_or_else(|| "None".to_owned())).collect();
+        match (self.system.variants(&Type::Named(id)), first) {
+            (Some(variants), Some(Literal::Variant(_, index))) => {
+                variants[*index].written(&parts[variants[*index].indices.clone()])
+            }
+            _ => format!("[{}]", parts.join(", ")),
         }
     }
 
@@ -236,6 +263,13 @@ impl<'a> Printer<'a> {
             if let Root::Element(depth) = path.root { self.elements.get(depth).copied().flatten() } else { None };
         for step in &path.steps {
             let field = self.step(&path.root, here, *step);
+            if let (Step::Field(index), Some(last)) = (step, names.last_mut())
+                && here.is_some_and(|ty| self.system.array(ty).is_some())
+            {
+                *last += &format!("[{index}]");
+                here = field.map(|field| &field.ty);
+                continue;
+            }
             names.push(match (field, step) {
                 (Some(field), _) => field.name.text.clone(),
                 (None, Step::Element) => continue,
@@ -310,8 +344,9 @@ impl<'a> Printer<'a> {
 
 /// Formats milliseconds as a duration, in the largest unit that divides them: `90s`, `1h`.
 #[must_use]
-pub fn duration(millis: i64) -> String {
-    DurationText(millis).to_string()
+pub fn duration(millis: impl Into<i128>) -> String {
+    let millis = millis.into();
+    i64::try_from(millis).map_or_else(|_| format!("{millis}ms"), |millis| DurationText(millis).to_string())
 }
 
 /// The name of the row bound at this depth: `a`, `b`, ..., then `row26` and so on.

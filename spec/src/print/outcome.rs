@@ -1,6 +1,7 @@
 //! Formats the effects of outcomes.
 
 use super::Printer;
+use crate::ir::Type;
 use crate::ir::{
     Change, Effect, Field, Name, Outcome, Path, Payload, RelatedChange, Root, Slot, Step, System, Target, TypeKind,
     ValueExpr,
@@ -109,7 +110,18 @@ impl Printer<'_> {
             ValueExpr::Path(path) => self.path(path),
             ValueExpr::Number(number) => self.expr(number),
             ValueExpr::List(list, edits) => self.edited(list, edits),
+            ValueExpr::If(choice) => {
+                let [then, otherwise] = choice.branches().map(|branch| self.source(branch));
+                let otherwise =
+                    if matches!(choice.otherwise, ValueExpr::If(_)) { otherwise } else { format!("{{ {otherwise} }}") };
+                format!("if {} {{ {then} }} else {otherwise}", self.expr(choice.condition()))
+            }
+            ValueExpr::Retained(retained) => self.retained(retained.kept()),
             ValueExpr::Absent => "none".into(),
+            ValueExpr::Record(id, values) if self.system.is_composite(&Type::Named(*id)) => {
+                let first = if let ValueExpr::Literal(first) = &values[0] { Some(first) } else { None };
+                self.composite_value(*id, first, values.iter().map(|value| Some(self.source(value))))
+            }
             ValueExpr::Record(id, values) => {
                 let TypeKind::Record(fields) = &self.system.type_def(*id).kind else { return "{ }".into() };
                 let present = fields.iter().zip(values).filter(|(_, value)| !matches!(value, ValueExpr::Absent));

@@ -3,6 +3,7 @@
 //! It is stored with the revision of the method that computed it, and `open` ignores those of another revision.
 
 use super::{columns, moves, record_fields};
+use crate::ir::stored_range;
 use crate::ir::{
     ChainOrigin, Entity, EntityId, Expr, Fact, Field, Known, Limit, Presence, Slot, Step, System, Type, TypeKind,
 };
@@ -64,7 +65,8 @@ fn add_types(system: &System, column: &Field, parts: &mut BTreeSet<String>) {
         let ty = if let Type::Ref(entity) = field.ty { system.identity(entity) } else { &field.ty };
         let id = if let Type::Named(id) = ty { Some(*id) } else { None };
         let values = match (id.map(|id| &system.type_def(id).kind), system.underlying_type(ty)) {
-            (Some(TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range))), _) => {
+            (Some(TypeKind::Newtype(_, Limit::Range(_) | Limit::Duration(_))), _) => {
+                let range = stored_range(system, ty);
                 format!("{}..={}", range.low, range.high)
             }
             _ if let Some(length) = system.text_length(ty) => format!("String in {}..={}", length.low, length.high),

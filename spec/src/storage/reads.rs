@@ -150,7 +150,7 @@ impl<'a> ReadCollector<'a> {
     fn visit_value(&mut self, value: &ValueExpr) {
         match value {
             ValueExpr::Path(path) => self.visit_root(&path.root),
-            ValueExpr::Record(..) | ValueExpr::List(..) => {
+            ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Retained(_) | ValueExpr::If(_) => {
                 value.parts().into_iter().for_each(|part| self.visit_value(part));
             }
             ValueExpr::Number(number) => self.visit(number),
@@ -160,7 +160,7 @@ impl<'a> ReadCollector<'a> {
 
     fn visit(&mut self, expr: &Expr) {
         match expr {
-            Expr::Literal(_) | Expr::Gone => {}
+            Expr::Literal(_) | Expr::Position(_) | Expr::Gone => {}
             Expr::Path(path) | Expr::Is(path, _) => self.visit_root(&path.root),
             Expr::In(root, _) | Expr::Exists(root, _) => self.visit_root(root),
             Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
@@ -298,6 +298,7 @@ impl<'a> ReadCollector<'a> {
             | Expr::Is(..)
             | Expr::In(..)
             | Expr::Exists(..)
+            | Expr::Position(_)
             | Expr::Gone
             | Expr::Not(_)
             | Expr::All(_)
@@ -353,7 +354,9 @@ pub(crate) fn is_known_before(operand: &Expr, row: &Root) -> bool {
     match operand {
         Expr::Literal(_) => true,
         Expr::Convert(_, inner) => is_known_before(inner, row),
-        Expr::Arithmetic(_, left, right) => is_known_before(left, row) && is_known_before(right, row),
+        Expr::Arithmetic(operator, left, right) => {
+            !matches!(operator, Arithmetic::Bits(..)) && is_known_before(left, row) && is_known_before(right, row)
+        }
         Expr::Record(_, fields) => fields.iter().flatten().all(|field| is_known_before(field, row)),
         Expr::Path(path) => {
             let mut root = &path.root;
@@ -366,6 +369,7 @@ pub(crate) fn is_known_before(operand: &Expr, row: &Root) -> bool {
         | Expr::Is(..)
         | Expr::In(..)
         | Expr::Exists(..)
+        | Expr::Position(_)
         | Expr::Gone
         | Expr::Not(_)
         | Expr::All(_)

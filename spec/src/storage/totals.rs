@@ -9,7 +9,7 @@ use super::reads::ReadCollector;
 use super::{ReadValue, RowRead, StoredType, column, is_known_before, key_parts};
 use crate::ir::{
     Aggregate, Command, Comparison, Entity, Expr, Field, Literal, Path, Root, RustType, Slot, SqlType, StateId, Step,
-    System, range,
+    System, stored_range,
 };
 use std::collections::BTreeSet;
 
@@ -157,7 +157,7 @@ impl Translator<'_, '_> {
     }
 
     fn sum(&self, slot: Slot) -> Option<StoredTotalKind> {
-        let range = range(self.collector.system, &self.field(slot).ty);
+        let range = stored_range(self.collector.system, &self.field(slot).ty);
         let is_wide = [range.low, range.high].iter().any(|end| i32::try_from(*end).is_err());
         (self.ordered_type(slot)? == StoredType::Int).then_some(StoredTotalKind::Sum(slot, is_wide))
     }
@@ -203,6 +203,7 @@ impl Translator<'_, '_> {
             | Expr::In(..)
             | Expr::Compare(..)
             | Expr::Exists(..)
+            | Expr::Position(_)
             | Expr::Gone
             | Expr::Quantified { .. }
             | Expr::Count(_)

@@ -80,6 +80,7 @@ impl TimeScope<'_> {
             }
             Expr::Elements(elements) => elements.paths().any(|path| self.is_timed_path(path)),
             Expr::Literal(_)
+            | Expr::Position(_)
             | Expr::Gone
             | Expr::Compare(..)
             | Expr::Arithmetic(..)
@@ -102,7 +103,9 @@ impl TimeScope<'_> {
             ValueExpr::Literal(_) | ValueExpr::Absent => false,
             ValueExpr::Path(path) => self.is_timed_path(path),
             ValueExpr::Number(number) => self.is_timed(number),
-            ValueExpr::Record(..) | ValueExpr::List(..) => value.parts().into_iter().any(|it| self.is_timed_value(it)),
+            ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Retained(_) | ValueExpr::If(_) => {
+                value.parts().into_iter().any(|it| self.is_timed_value(it))
+            }
         }
     }
 

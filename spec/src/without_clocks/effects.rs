@@ -84,6 +84,10 @@ impl StandIns<'_> {
 
         match (&mut *value, self.system.underlying_type(ty), self.system.underlying_kind(ty)) {
             (ValueExpr::Path(path), ..) if self.scope.has_timed_key(&path.root) => return Err(TIMED_KEY),
+            (ValueExpr::If(choice), ..) if !self.scope.is_timed(choice.condition()) => {
+                self.value(ty, &mut choice.then)?;
+                self.value(ty, &mut choice.otherwise)?;
+            }
             (ValueExpr::Path(_), ..) => {}
             (ValueExpr::Number(_), Type::Int, _) => *value = ValueExpr::Literal(Literal::Int(self.integer_of(ty))),
             (ValueExpr::Number(_), Type::Timestamp, _) => {
@@ -104,7 +108,7 @@ impl StandIns<'_> {
     }
 
     /// Returns the integer of a type that is nearest to 0.
-    fn integer_of(&self, ty: &Type) -> i64 {
+    fn integer_of(&self, ty: &Type) -> i128 {
         match ty {
             Type::Ref(entity) => self.integer_of(self.system.identity(*entity)),
             Type::Named(id) if let TypeKind::Newtype(base, limit) = &self.system.type_def(*id).kind => {

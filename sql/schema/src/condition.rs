@@ -39,8 +39,8 @@ pub(crate) enum Operand {
 pub(crate) type Substitution<'a> = &'a dyn Fn(&ColumnPath) -> Option<Operand>;
 
 impl Operand {
-    pub(crate) fn int(number: i64) -> Self {
-        Self::Constant(StoredType::Int, number.into())
+    pub(crate) fn int(number: i128) -> Self {
+        Self::Constant(StoredType::Int, serde_json::Number::from_i128(number).into())
     }
 
     pub(crate) fn substitute(&self, by: Substitution<'_>) -> Option<Self> {
@@ -126,14 +126,14 @@ impl Condition {
         Self::any([self.negated(), conclusion])
     }
 
-    pub(crate) fn between(place: &ColumnPath, low: i64, high: i64) -> Self {
+    pub(crate) fn between(place: &ColumnPath, low: i128, high: i128) -> Self {
         let compare =
             |comparison, limit| Self::Compare(comparison, Operand::ColumnPath(place.clone()), Operand::int(limit));
         if low == high {
             return compare(Comparison::Eq, low);
         }
-        let above = (low > i64::MIN).then(|| compare(Comparison::Ge, low));
-        Self::all(above.into_iter().chain((high < i64::MAX).then(|| compare(Comparison::Le, high))))
+        let above = (low > IntRange::INT.low).then(|| compare(Comparison::Ge, low));
+        Self::all(above.into_iter().chain((high < IntRange::INT.high).then(|| compare(Comparison::Le, high))))
     }
 
     pub(crate) fn has_length(place: &ColumnPath, IntRange { low, high }: IntRange) -> Self {

@@ -100,6 +100,7 @@ impl Dialect {
         match operation {
             Arithmetic::Min => format!("{}({a}, {b})", self.choose("least", "min")),
             Arithmetic::Max => format!("{}({a}, {b})", self.choose("greatest", "max")),
+            Arithmetic::Bits(..) => unreachable!("a condition on bits is not translated"),
             Arithmetic::Rem => remainder(),
             Arithmetic::Div => format!("(({a} - {}) / {b})", remainder()),
             Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul => format!("({a} {} {b})", operation.symbol()),

@@ -7,6 +7,7 @@
 mod adoption;
 mod audit;
 mod column;
+mod composites;
 mod condition;
 mod constraint;
 mod control_characters;

@@ -35,6 +35,7 @@ pub(crate) fn check(table: &Table<'_>) -> Result<(), Unexportable> {
 
 fn too_coarse<'c>(column: &'c StoredColumn, value: &ValueExpr) -> Option<&'c StoredColumn> {
     match (value, &column.sql_type) {
+        (ValueExpr::If(choice), _) => choice.branches().into_iter().find_map(|branch| too_coarse(column, branch)),
         (ValueExpr::Record(_, fields), _) => {
             column.parts.iter().zip(fields).find_map(|(part, field)| too_coarse(part, field))
         }

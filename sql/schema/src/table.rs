@@ -2,9 +2,10 @@
 
 use crate::condition::{ColumnPath, Condition, Form, Operand};
 use selvedge_spec::export::Unexportable;
+use selvedge_spec::ir::Arithmetic;
 use selvedge_spec::ir::{
     Comparison, Entity, EntityId, Expr, Fact, Field, FieldId, IntRange, Known, Literal, Path, Presence, Root, Rule,
-    RuleBody, RuleKind, Slot, Step, System, Type, TypeKind, range,
+    RuleBody, RuleKind, Slot, Step, System, Type, TypeKind, stored_range,
 };
 use selvedge_spec::print::Printer;
 use selvedge_spec::storage::{
@@ -34,6 +35,7 @@ pub(crate) struct Requirement {
 
 /// The tables of a system. Fails if a name cannot be used in SQL, or a column cannot store `now`.
 pub(crate) fn tables(system: &System) -> Result<Vec<Table<'_>>, Unexportable> {
+    crate::composites::check(system)?;
     let mut names = BTreeSet::new();
     let mut tables = Vec::new();
     for (index, entity) in system.entities.iter().enumerate() {
@@ -181,8 +183,10 @@ impl<'a> Table<'a> {
     fn has_type(&self, place: &ColumnPath, field: &Field) -> Condition {
         let form = |form| Condition::HasForm(place.clone(), form);
         let value = match (self.system.underlying_type(&field.ty), self.system.underlying_kind(&field.ty)) {
+            _ if self.system.array(&field.ty).is_some() => form(Form::List),
+            _ if self.system.is_composite(&field.ty) => Condition::TRUE,
             (Type::Int, _) => {
-                let IntRange { low, high } = range(self.system, &field.ty);
+                let IntRange { low, high } = stored_range(self.system, &field.ty);
                 Condition::all([form(Form::Plain), Condition::between(place, low, high)])
             }
             (Type::List(_) | Type::Set(_), _) => form(Form::List),
@@ -265,6 +269,7 @@ impl<'a> Table<'a> {
                 self.path(path).filter(is_exact).map(Operand::ColumnPath)
             }
             Expr::Convert(_, inner) => self.operand(inner),
+            Expr::Arithmetic(Arithmetic::Bits(..), ..) => None,
             Expr::Arithmetic(operation, a, b) => {
                 Some(Operand::Computed(*operation, self.operand(a)?.into(), self.operand(b)?.into()))
             }
@@ -287,6 +292,9 @@ impl<'a> Table<'a> {
         let mut place = self.place(field);
         for step in &path.steps[1..] {
             let Step::Field(index) = step else { return None };
+            if self.system.is_composite(&field.ty) {
+                return None;
+            }
             field = &record_fields(self.system, &field.ty)[*index];
             place = self.inner(&place, field);
         }

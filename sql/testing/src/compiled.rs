@@ -24,6 +24,7 @@ pub fn run(server: &Server, program: &Path, count: usize) -> String {
     use Construct::{Also, AnswersWithoutRow, ConditionalAlso, Documents, FollowedReferences, Queries, Timers, Totals};
 
     let generator = Generator::all()
+        .without(Construct::Composites, "SQL selects no rows by a part of one")
         .without(Construct::Outside, "no code is generated for it")
         .without(Construct::FirstRows, "only commands write to the database");
     let sets: [&[Construct]; 8] = [

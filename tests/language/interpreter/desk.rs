@@ -81,6 +81,7 @@ fn types() -> Vec<TypeDef> {
             name: name(text),
             docs: String::new(),
             kind,
+            origin: selvedge_spec::ir::TypeOrigin::Declared,
             derives: Vec::new(),
             is_public: false,
             rust: None,
@@ -298,7 +299,7 @@ pub(crate) fn text(text: &str) -> Option<Value> {
 
 #[expect(clippy::unnecessary_wraps, reason = "a value as rows, inputs and payloads hold it")]
 pub(crate) fn int(value: i64) -> Option<Value> {
-    Some(Value::Int(value))
+    Some(Value::Int(value.into()))
 }
 
 /// An open ticket `a` with this level.

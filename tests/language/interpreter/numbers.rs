@@ -43,7 +43,7 @@ fn declared(text: &str) -> Result<System, Vec<String>> {
 /// Executes `Go` on a row. Returns the stored number, or `None` if the guard refused.
 fn computed(system: &System, [a, b, n, m]: [i64; 4]) -> Option<i64> {
     let mut world = World::empty(system);
-    let input = |values: [i64; 3]| Input(values.map(|value| Some(Value::Int(value))).to_vec());
+    let input = |values: [i64; 3]| Input(values.map(|value| Some(Value::Int(value.into()))).to_vec());
     for (command, values) in [(0, [1, a, b]), (1, [1, n, m])] {
         let result = step(system, &world, CommandId(command), &input(values)).expect("the command can be executed");
         if system.commands[command].outcome(result.outcome).name.text == "kept" {
@@ -53,7 +53,7 @@ fn computed(system: &System, [a, b, n, m]: [i64; 4]) -> Option<i64> {
     }
     let row = world.rows(system.commands[0].entity).next().expect("the row exists");
     match row.fields[2] {
-        Some(Value::Int(value)) => Some(value),
+        Some(Value::Int(value)) => value.try_into().ok(),
         ref other => panic!("{other:?} is no number"),
     }
 }

@@ -71,7 +71,6 @@ fn a_guess_without_a_fix_is_told_what_to_write() {
         ("on Show[id]", "on Show[id, id]", "is a record"),
         ("full when Show[input.show]", "full when Show[input.show, 1]", "is a record"),
         ("0..=100", "0..100", "includes both of its ends"),
-        ("reader = input.member,", "reader = reader,", "`input.reader` or `self.reader`"),
     ] {
         let text = with_guesses(|_| false);
         assert!(text.contains(right), "{right}");

@@ -31,7 +31,7 @@ const EDITS: &[(&str, &str, &str)] = &[
     ("Placed, Paid,", "Placed, initial Paid,", "one initial state"),
     ("ship(label)", "ship(label: List<u8>)", "remove its type to store it"),
     ("buyer: Id;", "buyer: Id; ping: Paid;", "write `ping(): Paid`"),
-    ("buyer: Id;", "buyer: Id; bus: &mut Bus;", "can `carry`"),
+    ("buyer: Id;", "buyer: Id; bus: &mut Bus;", "can carry a borrowed value"),
     ("= uuid::Uuid", "= Uuid", "write `uuid::Uuid`"),
     ("ship(label)", "move ship(label)", "has no keyword"),
     ("ship(label)", "new(label)", "no transition can be called"),
@@ -45,8 +45,8 @@ const EDITS: &[(&str, &str, &str)] = &[
 /// The same for a machine with events, timers and fields of states.
 const TCP_EDITS: &[(&str, &str, &str)] = &[
     ("emit Syn { seq };", "emit Syn;", "lacks its field `seq`"),
-    ("_ when !is_acked", "_ -> Closed when !is_acked", "changes nothing"),
-    ("-> Closed due self.since + 4min", "due self.since => reject WrongAck { expected: 1 }", "stay due"),
+    ("expire:", "skip: _ => reject WrongAck { expected: 1 }, emit Syn { seq: 1 }; expire:", "only its error"),
+    ("-> Closed due self.since + 4min", "due self.since => reject WrongAck { expected: 1 }", "no caller"),
     ("SynSent due self.sent + 1s", "SynSent due self.sent + 2s", "write `due self.sent + 1s`"),
     ("expire:", "expire(n: u8):", "a timer sends `expire`"),
     ("Listen,", "Listen { backlog: u8 },", "`Listen` needs a value for `backlog`"),
@@ -59,20 +59,16 @@ const TCP_EDITS: &[(&str, &str, &str)] = &[
     ("expire:", "reset: SynSent => clear { tries }; expire:", "never absent"),
     ("expire:", "close: Listen -> Closed; expire:", "this transition `close` is never taken"),
     ("expire:", "pub expire:", "put `#[sealed]`"),
-    ("expire:", "skip(n: u64): _ when n.wrapping_add(1) == 0; expire:", "cannot wrap around"),
     ("expire:", "skip(n: u8): _ when n.wraping_add(1) == 0; expire:", "did you mean `wrapping_add`"),
     ("expire:", "skip: _ => set { snd_nxt += 1 }; expire:", "add `self.snd_nxt + 1 <= 4294967295` to the guard"),
     ("expire:", "skip(n: i8): _ when -5.max(n) > 0; expire:", "write `(-5)`"),
-    ("expire:", "skip(n: i8): _ when (n > 0) == (n < 9); expire:", "cannot be compared"),
     ("expire:", "skip(ack: u32, more: Vec<u32>): _ when all ack in more: is_acked; expire:", "rename the variable"),
     ("expire:", "skip(n: i8): _ when n.abs().abs().abs().abs().abs().abs().abs() > 0; expire:", "this long"),
-    ("expire:", "skip(bit: bool): _ when bit as u8 > 0; expire:", "a transition for each"),
     ("expire:", "states final Z { z: u8 }; skip: Listen -> Z { z: ? }; expire:", "expected a value"),
     ("expire:", "always r: 1 / self.snd_nxt < 2; expire:", "require `self.snd_nxt > 0` before it"),
     ("expire:", "it: u8; always r: 1 / self.it < 2; expire:", "require `self.it > 0` before it"),
     ("expire:", "skip(ns: Vec<u32>): _ when sum(n as u8 for n in ns) > 0; expire:", "not every `u32` is a `u8`"),
     ("expire:", "newtype Port(u8 in 1..=256); expire:", "wider than `u8`"),
-    ("expire:", "skip(a: u8?, b: u8): _ when matches!(a, Some(b)); expire:", "match every value"),
     ("expire:", "skip(a: i64, b: u8): _ when a.saturating_mul(b) > 0; expire:", "different types"),
     ("expire:", "const ON: bool = 4; expire:", "`4` is no `bool`"),
     ("expire:", "const TOP: u8 = 256; expire:", "`256` is no `u8`"),
@@ -86,7 +82,7 @@ fn one_mistake_gives_one_message_with_its_remedy() {
     assert_one_message(TCP, TCP_EDITS);
 }
 
-fn assert_one_message(machine: &str, edits: &[(&str, &str, &str)]) {
+pub(super) fn assert_one_message(machine: &str, edits: &[(&str, &str, &str)]) {
     let text = format!("selvedge::lifecycle! {{ {machine} }}");
     assert!(diagnosed(&text).is_empty());
 

@@ -6,6 +6,7 @@ mod machines;
 mod outside;
 mod proposals;
 mod queries;
+mod rust_forms;
 mod several;
 mod time;
 mod together;

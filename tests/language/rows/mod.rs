@@ -242,9 +242,9 @@ fn compared(amount: &str, boxes: &[i64], with: i64) -> String {
     let system = declared(&BOXES.replace("AMOUNT", amount)).expect("it is sound");
     let mut world = World::empty(&system);
     for (name, weight) in (0..).zip(boxes) {
-        take(&system, &mut world, 0, &[Value::Int(name), Value::Int(*weight)]);
+        take(&system, &mut world, 0, &[Value::Int(name), Value::Int((*weight).into())]);
     }
-    take(&system, &mut world, 2, &[Value::Int(0), Value::Int(with)]).to_owned()
+    take(&system, &mut world, 2, &[Value::Int(0), Value::Int(with.into())]).to_owned()
 }
 
 #[test]

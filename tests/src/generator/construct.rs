@@ -135,9 +135,18 @@ constructs! {
     /// An outcome that answers both with and without its row, and has values or an `also`. Its part puts every kind of
     /// expression into every position.
     AnswersWithoutRow;
+    /// `if`, `match`, a function or an operation on bits.
+    RustExpressions;
+    /// A stored array or enum with data.
+    Composites;
+    /// An index into a list, or an edit such as `pop` or `retain`.
+    ListOrder needs Lists;
 }
 
 impl Construct {
+    /// The constructs that are chosen apart from the others, so that they change only the declarations that have them.
+    pub(super) const RUST_FORMS: [Self; 3] = [Self::RustExpressions, Self::Composites, Self::ListOrder];
+
     /// The constructs whose parts come after all others, and draw from their grammar.
     pub(super) const LAST_PARTS: [Self; 2] = [Self::Calendar, Self::AnswersWithoutRow];
 

@@ -132,7 +132,14 @@ impl Generator {
     #[must_use]
     pub fn outline(&self, seed: u64) -> Outline {
         let mut random = Rng::with_seed(seed);
-        let chosen = self.choose(&mut random);
+        let mut chosen = self.choose(&mut random);
+        let mut apart = Rng::with_seed(seed.rotate_left(16) ^ 1);
+        for form in Construct::RUST_FORMS {
+            let is_possible = form.needs().iter().all(|need| chosen.contains(need));
+            if self.takes(form, if form.needs().is_empty() { 6 } else { 3 }, &mut apart) && is_possible {
+                chosen.insert(form);
+            }
+        }
 
         let mut draft = Draft::new(random, chosen, self.time_unit);
         parts::write(&mut draft);
@@ -160,7 +167,9 @@ impl Generator {
     /// Chooses the constructs of one declaration. All at once would have too many worlds, so it takes any two and a
     /// few more, or the required ones and fewer more.
     fn choose(&self, random: &mut Rng) -> BTreeSet<Construct> {
-        let comes_later = |it: &Construct| Construct::EDITS.contains(it) || Construct::LAST_PARTS.contains(it);
+        let comes_later = |it: &Construct| {
+            Construct::EDITS.contains(it) || Construct::LAST_PARTS.contains(it) || Construct::RUST_FORMS.contains(it)
+        };
         let is_allowed = |it: &Construct| !comes_later(it) && self.allows(&it.with_needs());
         let allowed: Vec<Construct> = Construct::ALL.iter().copied().filter(is_allowed).collect();
 

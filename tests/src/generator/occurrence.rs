@@ -8,7 +8,7 @@ use selvedge_spec::ir::{
 use std::collections::BTreeSet;
 
 /// A type with more numbers than this is wide.
-const FEW_NUMBERS: i64 = 4;
+const FEW_NUMBERS: i128 = 4;
 
 pub(super) fn constructs_in(system: &System) -> BTreeSet<Construct> {
     let survey = Survey::of(system);
@@ -74,7 +74,9 @@ impl<'a> Survey<'a> {
                     || matches!(self.kind(ty), Some(TypeKind::Enum(_)))
             }),
             Construct::Documents => self.stores(|ty| {
-                *ty == Type::Json || matches!(self.kind(ty), Some(TypeKind::Record(_) | TypeKind::External(_)))
+                *ty == Type::Json
+                    || (matches!(self.kind(ty), Some(TypeKind::Record(_) | TypeKind::External(_)))
+                        && !system.is_composite(ty))
             }),
             Construct::WideNumbers => self.stores(|ty| self.is_wide(ty)),
             Construct::Arithmetic => self.in_commands.iter().any(|it| it.contains(is_arithmetic)),
@@ -127,6 +129,15 @@ impl<'a> Survey<'a> {
             Construct::Until => system.rules.iter().any(|rule| rule.end_of_runs().is_some()),
             Construct::Calendar => self.mentions(|part| matches!(part, Expr::Time(Time::Months(..) | Time::Next(..)))),
             Construct::AnswersWithoutRow => commands.any(acts_with_and_without_row),
+            Construct::RustExpressions => {
+                self.mentions(|part| matches!(part, Expr::Arithmetic(Arithmetic::Bits(..), ..)))
+                    || outcomes.flat_map(|it| it.sources()).any(|it| matches!(it, ValueExpr::If(_)))
+            }
+            Construct::Composites => self.stores(|ty| system.is_composite(ty)),
+            Construct::ListOrder => {
+                self.mentions(|part| matches!(part, Expr::Position(_)))
+                    || outcomes.flat_map(|it| it.sources()).any(|it| matches!(it, ValueExpr::Retained(_)))
+            }
             Construct::Outside => system.boundary.is_some(),
             Construct::Liveness => self.liveness_rules().next().is_some(),
             Construct::AdvancedLiveness => self.liveness_rules().any(is_advanced),

@@ -169,7 +169,8 @@ impl SupportAnalysis<'_> {
             }
             // The exact value of a count or a sum depends on every selected row. The other kinds are not analysed as
             // operands. Refusing them is sound, and they get the same reason although it does not describe them.
-            Expr::Compare(..)
+            Expr::Position(_)
+            | Expr::Compare(..)
             | Expr::Is(..)
             | Expr::In(..)
             | Expr::Exists(..)
@@ -196,7 +197,7 @@ impl SupportAnalysis<'_> {
             ValueExpr::Number(condition) if condition.is_condition() && !condition.relates_rows() => Ok(self.no_rows()),
             ValueExpr::Number(condition) if condition.is_condition() => Err("stores a condition on other rows"),
             ValueExpr::Number(number) => self.operand(number),
-            ValueExpr::Record(..) | ValueExpr::List(..) => {
+            ValueExpr::Retained(_) | ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::If(_) => {
                 let mut parts = source.parts().into_iter();
                 parts.try_fold(self.no_rows(), |support, part| Ok(support.and(&self.source(part)?)))
             }

@@ -66,7 +66,12 @@ fn is_computed(value: &ValueExpr) -> bool {
     match value {
         ValueExpr::Number(number) => number.contains(|part| matches!(part, Expr::Arithmetic(..))),
         ValueExpr::List(..) => true,
-        ValueExpr::Literal(_) | ValueExpr::Path(_) | ValueExpr::Record(..) | ValueExpr::Absent => false,
+        ValueExpr::If(choice) => choice.branches().into_iter().any(is_computed),
+        ValueExpr::Retained(_)
+        | ValueExpr::Literal(_)
+        | ValueExpr::Path(_)
+        | ValueExpr::Record(..)
+        | ValueExpr::Absent => false,
     }
 }
 
@@ -150,7 +155,7 @@ impl<'s> Counter<'s> {
             CounterKind::Number { .. } => Expr::Path(self.path()),
             CounterKind::List => Elements::length(self.path()).into(),
         };
-        let limit = Expr::Literal(Literal::Int(limit.try_into().ok()?));
+        let limit = Expr::Literal(Literal::Int(limit));
         Some(Expr::Compare(order, size.into(), limit.into()))
     }
 

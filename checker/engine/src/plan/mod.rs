@@ -30,7 +30,10 @@ mod run;
 #[cfg(feature = "solver")]
 mod solver_methods;
 
+use crate::support::Instant;
 pub use refutation::RefutationPlan;
+use selvedge_report::declaration::on_32_bits;
+use selvedge_report::verdict::Verdict;
 
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{MakeSubject, interpreter};
@@ -135,7 +138,20 @@ impl<'a> CheckPlan<'a> {
             self.require_rules_to_apply_within(declaration, name)?;
         }
 
-        Check::new(self, declaration, options, make)?.run()
+        let started = Instant::now();
+        let report = Check::new(self, declaration, options, make)?.run()?;
+        let (Verdict::Holds, Some(narrow)) = (report.verdict, on_32_bits(declaration)) else { return Ok(report) };
+        let options = options.remaining_since(started, options.bound.as_deref());
+        let mut on_narrow = Check::new(Self { keeper: None, ..self }, &narrow, &options, &interpreter)?.run()?;
+        if on_narrow.verdict == Verdict::Holds {
+            return Ok(report);
+        }
+        on_narrow
+            .unbounded
+            .get_or_insert_default()
+            .notes
+            .insert(0, "This is the result where a `usize` has 32 bits. With 64 bits, all rules hold.".to_owned());
+        Ok(on_narrow)
     }
 
     /// Refuses a rule that is selected by name, if its `within` leaves out the bound of this name.

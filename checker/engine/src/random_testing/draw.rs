@@ -124,7 +124,7 @@ impl<'a> DrawValues<'a> for Draw<'a> {
             (Type::Bool, _) => Value::Bool(self.below(2) > 0),
             // Small values are often equal, so that comparisons have both results.
             (Type::Int, _) if self.below(4) > 0 => Value::Int(self.pick(&[0, 1, 2, 3])),
-            (Type::Int, _) => Value::Int(self.pick(&INTEGERS)),
+            (Type::Int, _) => Value::Int(self.pick(&INTEGERS).into()),
             (Type::String, _) => values::text(system, ty, self.pick(&TEXTS)),
             (Type::Timestamp, _) => Value::Timestamp(self.pick(&TIMES).parse().expect("an instant")),
             (Type::Json, _) => Value::json(&[json!(null), json!({"b": 1, "a": []}), json!(-0.5)][self.below(3)]),

@@ -1,7 +1,9 @@
 //! The remarks on a whole check.
 
 use crate::ledger::{BoundSearch, Entry, Gaps, Ground, Judge, Ledger, Origin, declared_rule};
+use crate::state_graph::Delivery;
 use crate::support::numbers::grouped;
+use std::collections::BTreeSet;
 
 pub(super) fn notes(judge: &Judge<'_>) -> Vec<String> {
     let ledger = judge.ledger;
@@ -28,7 +30,30 @@ pub(super) fn notes(judge: &Judge<'_>) -> Vec<String> {
     }
 
     notes.extend(ledger.attempts.first().into_iter().flat_map(|attempt| attempt.proof_file_notes.iter().cloned()));
+    notes.extend(on_results_of_functions(judge));
     notes.extend(on_paths_beyond_main_bound(judge));
+    notes
+}
+
+/// Says which paths contain a result of a Rust function.
+fn on_results_of_functions(judge: &Judge<'_>) -> Vec<String> {
+    let system = &judge.ledger.declaration.system;
+    let calls = system.machine().map_or(&[][..], |machine| &machine.calls);
+    let mut notes = Vec::new();
+    for (entry, judgement) in judge.verdicts() {
+        let Ground::Path(path) = judgement.ground else { continue };
+        let taken: BTreeSet<_> = path
+            .steps
+            .iter()
+            .filter(|step| matches!(step.action.way, Delivery::AtOnce | Delivery::Skewed(_)))
+            .map(|step| path.commands[step.action.command as usize].0)
+            .collect();
+        let functions: BTreeSet<_> =
+            calls.iter().filter(|call| taken.contains(&call.command)).map(|call| call.function.as_str()).collect();
+        if !functions.is_empty() {
+            notes.push(format!("The path for `{}` assumes results of `{}`. A check takes any value of the type as possible, so see whether your code can return these.", entry.rule.name, Vec::from_iter(functions).join("` and `")));
+        }
+    }
     notes
 }
 

@@ -74,7 +74,7 @@ struct TakenRound {
 struct RowLine<'r> {
     first: &'r Row,
     /// The change of each field by one round.
-    stride: Vec<i64>,
+    stride: Vec<i128>,
 }
 
 /// Rounds that all take the same branches.
@@ -159,6 +159,13 @@ impl<'r> RowRound<'r> {
 
     /// Takes the round for a row; `None` if a command does nothing, or computes something that need not be linear.
     fn take(&self, row: Row) -> Option<TakenRound> {
+        // Far along the line, a number leaves its type. The arithmetic of the interpreter could then overflow.
+        let mut fields = self.system.entity(self.entity).fields.iter().zip(&row.fields);
+        if fields.any(|(field, value)| value.as_ref().is_some_and(|it| !interpret::admits(self.system, &field.ty, it)))
+        {
+            return None;
+        }
+
         let mut world = World::empty(self.system);
         world.put(self.entity, row);
 
@@ -188,7 +195,7 @@ fn evaluated(command: &Command, row: &Row, id: OutcomeId) -> Option<Vec<Expr>> {
     let tried = command.answers.at(Some(row.state)).iter().filter(|tried| **tried <= id);
     let mut expressions: Vec<_> = tried.filter_map(|tried| command.outcome(*tried).guard.clone()).collect();
     for set in &command.outcome(id).sets {
-        if matches!(set.value, ValueExpr::List(..) | ValueExpr::Record(..)) {
+        if set.value.alternatives().iter().any(|value| matches!(value, ValueExpr::List(..) | ValueExpr::Record(..))) {
             return None;
         }
         expressions.extend(operands(&set.value));
@@ -217,8 +224,10 @@ fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<RoundBranch>)
             let factor = if matches!(**left, Expr::Literal(_)) { left } else { right };
             branches.push(RoundBranch::Constant(value(factor)));
         }
-        // The clock stands still, so a computed instant is constant if its operands are.
-        Expr::Time(_) => expr.for_each_child(|operand, _| branches.push(RoundBranch::Constant(value(operand)))),
+        // These are constant if their operands are, because the clock stands still.
+        Expr::Time(_) | Expr::Arithmetic(Arithmetic::Bits(..), ..) => {
+            expr.for_each_child(|operand, _| branches.push(RoundBranch::Constant(value(operand))));
+        }
         // An empty `All` selects every element, as for a length. No round edits a list, so the result is constant.
         Expr::Elements(elements) if elements.condition == Expr::ALWAYS => {}
         Expr::Arithmetic(Arithmetic::Add | Arithmetic::Sub, ..)
@@ -233,6 +242,7 @@ fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<RoundBranch>)
         | Expr::Implies(..)
         | Expr::Convert(..) => {}
         Expr::Elements(_)
+        | Expr::Position(_)
         | Expr::Gone
         | Expr::Quantified { .. }
         | Expr::Count(_)
@@ -265,8 +275,8 @@ impl<'r> RowLine<'r> {
     fn at(&self, index: u64) -> Option<Row> {
         let mut row = self.first.clone();
         for (field, change) in row.fields.iter_mut().zip(&self.stride) {
-            if let Some(Value::Int(number)) = field {
-                *number = (i128::from(*number) + i128::from(*change) * i128::from(index)).try_into().ok()?;
+            if let Some(Value::Int(number)) = *field {
+                *field = Some(Value::integer(change.checked_mul(index.into())?.checked_add(number)?)?);
             }
         }
         Some(row)

@@ -34,7 +34,7 @@ impl RandomRuns<'_, '_> {
                 continue;
             }
             for (index, number) in number_inputs(system.command(*id), input) {
-                for lower in constants[id.0].iter().filter(|constant| **constant < number.into()) {
+                for lower in constants[id.0].iter().filter(|constant| **constant < number) {
                     let mut changed = input.clone();
                     set_number(system, system.command(*id), &mut changed, index, *lower);
                     variants.push(with_step_replaced(run, step, &RunStep::Command(*id, changed)));

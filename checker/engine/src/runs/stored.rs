@@ -41,7 +41,7 @@ pub(super) fn own_numbers<'w>(
     command: &Command,
     input: &Input,
     world: &'w World,
-) -> impl Iterator<Item = (usize, i64)> + use<'w> {
+) -> impl Iterator<Item = (usize, i128)> + use<'w> {
     let row = addressed_row(command, input, world);
     let fields = row.into_iter().flat_map(|row| row.fields.iter().enumerate());
     fields.filter_map(|(index, value)| if let Some(Value::Int(number)) = value { Some((index, *number)) } else { None })

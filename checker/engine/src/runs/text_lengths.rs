@@ -15,18 +15,18 @@ use selvedge_spec::ir::{
 use selvedge_spec::storage::record_fields;
 
 /// The largest constant that counts if a length is compared with it. A path prints each of its texts.
-const MAX_COMPARED: i64 = 100_000;
+const MAX_COMPARED: i128 = 100_000;
 
 /// The largest constant that counts otherwise. Larger ones are mostly durations and amounts.
-const MAX_GUESSED: i64 = 256;
+const MAX_GUESSED: i128 = 256;
 
 /// The lengths that matter, each with the type of its texts.
 pub(super) struct TextLengths<'a> {
     system: &'a System,
     /// The small constants of the whole declaration, and 1. They serve for a length that is compared with no constant.
     /// Such a length is stored or compared with a field, and so can meet any of them later.
-    guessed: Vec<i64>,
-    found: Vec<(&'a Type, i64)>,
+    guessed: Vec<i128>,
+    found: Vec<(&'a Type, i128)>,
 }
 
 impl<'a> TextLengths<'a> {
@@ -49,7 +49,7 @@ impl<'a> TextLengths<'a> {
     }
 
     /// Lists the lengths for a type, which admits them all; none if nothing measures its texts.
-    pub(super) fn of(&self, ty: &Type) -> Vec<i64> {
+    pub(super) fn of(&self, ty: &Type) -> Vec<i128> {
         self.found.iter().filter(|(measured, _)| *measured == ty).map(|(_, length)| *length).collect()
     }
 
@@ -74,10 +74,12 @@ impl<'a> TextLengths<'a> {
     fn add_value(&mut self, value: &ValueExpr, roots: &PathRoots) {
         match value {
             ValueExpr::Number(number) => self.add(number, roots),
-            ValueExpr::Literal(_)
+            ValueExpr::Retained(_)
+            | ValueExpr::Literal(_)
             | ValueExpr::Path(_)
             | ValueExpr::Record(..)
             | ValueExpr::Absent
+            | ValueExpr::If(_)
             | ValueExpr::List(..) => value.parts().into_iter().for_each(|part| self.add_value(part, roots)),
         }
     }
@@ -144,7 +146,7 @@ impl<'a> TextLengths<'a> {
 }
 
 /// Selects the integers from 0 to `most`.
-fn integers(values: impl Iterator<Item = Value>, most: i64) -> Vec<i64> {
+fn integers(values: impl Iterator<Item = Value>, most: i128) -> Vec<i128> {
     let numbers = values.filter_map(|value| if let Value::Int(number) = value { Some(number) } else { None });
     numbers.filter(|number| (0..=most).contains(number)).collect()
 }

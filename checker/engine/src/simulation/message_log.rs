@@ -89,7 +89,7 @@ impl MessageLogs {
         let fields: Vec<_> = values.iter().cloned().chain(sender_keys).collect();
 
         if world.rows(log.entity).all(|row| row.fields != fields) {
-            let number = i64::try_from(world.rows(log.entity).len()).expect("a run is short");
+            let number = world.rows(log.entity).len() as i128;
             world.put(log.entity, Row { key: Value::Int(number), state: StateId(0), fields });
         }
     }

@@ -21,7 +21,7 @@ pub(crate) fn constants_of(system: &System) -> Vec<Value> {
 }
 
 /// Lists the inputs of a command that are numbers, but not its key.
-pub(crate) fn number_inputs<'i>(command: &Command, input: &'i Input) -> impl Iterator<Item = (usize, i64)> + use<'i> {
+pub(crate) fn number_inputs<'i>(command: &Command, input: &'i Input) -> impl Iterator<Item = (usize, i128)> + use<'i> {
     let key = command.key_input;
     let others = input.0.iter().enumerate().filter(move |(index, _)| *index != key);
     others.filter_map(|(index, value)| if let Some(Value::Int(number)) = value { Some((index, *number)) } else { None })

@@ -150,6 +150,9 @@ fn differs(system: &System, entity: EntityId, set: &Assignment) -> Expr {
 
     let old = Expr::Path(stored(set.field));
     let new = match &set.value {
+        ValueExpr::If(choice) => {
+            return choice.for_chosen(|value| differs(system, entity, &Assignment { value: value.clone(), ..*set }));
+        }
         ValueExpr::Literal(literal) => Expr::Literal(literal.clone()),
         ValueExpr::Path(path) => Expr::Path(path.clone()),
         ValueExpr::Number(new) if new.is_condition() => {
@@ -159,7 +162,9 @@ fn differs(system: &System, entity: EntityId, set: &Assignment) -> Expr {
         // A search would try in vain to make `n + 1` equal to `n`.
         ValueExpr::Number(new) if is_increment(new, &old) => return Expr::ALWAYS,
         ValueExpr::Number(new) => Expr::clone(new),
-        ValueExpr::Record(..) | ValueExpr::Absent | ValueExpr::List(..) => return Expr::ALWAYS,
+        ValueExpr::Retained(_) | ValueExpr::Record(..) | ValueExpr::Absent | ValueExpr::List(..) => {
+            return Expr::ALWAYS;
+        }
     };
     compare(Comparison::Ne, new, old)
 }

@@ -84,7 +84,7 @@ fn without_other_inputs(system: &System, command: &Command, mut condition: Expr)
 
 fn number_input(system: &System, command: &Command, index: usize) -> Option<NumberInput> {
     let (ValueSort::Int, (low, high)) = sort_of(system, &command.inputs[index].ty) else { return None };
-    Some(NumberInput { index, low: low.try_into().ok()?, high: high.try_into().ok()? })
+    Some(NumberInput { index, low, high })
 }
 
 /// Returns the conditions for an input that names no row, and for one that names some row.
@@ -147,7 +147,8 @@ impl NamedRow {
                 }
             }
             // These have no paths of their own.
-            Expr::Literal(_)
+            Expr::Position(_)
+            | Expr::Literal(_)
             | Expr::Compare(..)
             | Expr::Gone
             | Expr::Not(_)

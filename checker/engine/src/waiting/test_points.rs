@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 /// An integer input of a command.
 pub(super) struct NumberInput {
     pub(super) index: usize,
-    pub(super) low: i64,
-    pub(super) high: i64,
+    pub(super) low: i128,
+    pub(super) high: i128,
 }
 
 impl NumberInput {
@@ -73,6 +73,6 @@ pub(super) fn reads_input(expr: &Expr, index: usize) -> bool {
     expr.has_read(|read| matches!(read, Read::Input(read, _) if read == index))
 }
 
-fn number(value: i64) -> Expr {
+fn number(value: i128) -> Expr {
     Expr::Literal(Literal::Int(value))
 }

@@ -53,6 +53,7 @@ pub(super) fn weakened(condition: &Expr, wanted: bool, treat: &dyn Fn(&Expr) -> 
         | Expr::Is(..)
         | Expr::In(..)
         | Expr::Exists(..)
+        | Expr::Position(_)
         | Expr::Gone
         | Expr::Count(_)
         | Expr::Sum(..)

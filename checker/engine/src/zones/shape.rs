@@ -92,7 +92,7 @@ impl Shape {
     fn value_at(&self, placeholder: Placeholder, point: &[i64]) -> Value {
         // The placeholder comes from the rows of this shape, so it has a variable, and the 0 is never used.
         let number = self.variable_of(placeholder).map_or(0, |variable| point[variable]);
-        if placeholder.is_instant { Value::instant(instant(number).into()) } else { Value::Int(number) }
+        if placeholder.is_instant { Value::instant(instant(number).into()) } else { Value::Int(number.into()) }
     }
 }
 

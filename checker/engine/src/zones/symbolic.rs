@@ -98,6 +98,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             }
             Expr::Elements(elements) if !elements.is_number() => self.holds_for_elements(elements, at),
             Expr::Elements(_)
+            | Expr::Position(_)
             | Expr::Count(_)
             | Expr::Sum(..)
             | Expr::Arithmetic(..)
@@ -117,9 +118,12 @@ impl<'a, 'c> Symbolic<'a, 'c> {
                 self.arithmetic(*operator, left, right)
             }
             Expr::Convert(_, inner) => self.number(inner, at),
+            Expr::Position(_) => Ok(at.scope.exact(number)?.into()),
             Expr::Time(time) => self.time(time, at),
             Expr::Count(rows) => self.sum_over(at.each(rows.entity), &rows.condition, None),
-            Expr::Sum(path, rows) => self.sum_over(at.each(rows.entity), &rows.condition, Some(path)),
+            Expr::Sum(path, rows) => {
+                self.sum_over(at.each(rows.entity), &rows.condition, Some(path)).map(within_64_bits)
+            }
             Expr::Elements(elements) if elements.is_number() => self.sum_of_elements(elements, at),
             Expr::Elements(elements) => Ok(i64::from(self.holds_for_elements(elements, at)?).into()),
             operand => {
@@ -203,21 +207,30 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             };
             sum = sum.plus(&self.as_number(&value)?);
         }
-        Ok(within_64_bits(sum))
+        Ok(sum)
     }
 
     /// Evaluates a condition on all elements of a list, on some element, or on the first.
     fn holds_for_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<bool, NoValue> {
         let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Unevaluable)?;
         let count = if elements.query == ListQuery::First { 1 } else { items.len() };
-        let results = items.iter().take(count).map(|item| self.holds(&elements.condition, &at.with_element(item)));
+        let results = items
+            .iter()
+            .enumerate()
+            .take(count)
+            .map(|(index, item)| self.holds(&elements.condition, &at.with_element(index, item)));
         if elements.query == ListQuery::All { all_hold(results) } else { any_holds(results) }
     }
 
     /// Counts or adds up the elements of a list that satisfy a condition.
     fn sum_of_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
         let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Unevaluable)?;
-        self.sum_over(items.iter().map(|item| at.with_element(item)), &elements.condition, elements.summand())
+        let sum = self.sum_over(
+            items.iter().enumerate().map(|(index, item)| at.with_element(index, item)),
+            &elements.condition,
+            elements.summand(),
+        )?;
+        Ok(if elements.is_item() { sum } else { within_64_bits(sum) })
     }
 
     fn arithmetic(&mut self, operator: Arithmetic, left: LinearSum, right: LinearSum) -> Result<LinearSum, NoValue> {
@@ -232,7 +245,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             (Arithmetic::Min, ..) => Ok(if self.case.is_at_most(&left, &right)? { left } else { right }),
             (Arithmetic::Max, ..) => Ok(if self.case.is_at_most(&right, &left)? { left } else { right }),
             // The result is no linear sum. It gets a variable that may have any value, which only adds runs.
-            (Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem, ..) => {
+            (Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem | Arithmetic::Bits(..), ..) => {
                 Ok(LinearSum::variable(self.case.unknown(Unknown::Nonlinear(operator, left, right))))
             }
         }

@@ -15,6 +15,7 @@ pub fn without_text(system: LoweredSystem) -> Declaration {
         path: String::new(),
         text: "".into(),
         positions: [].into(),
+        narrow: None,
         proof_text: Ok("".into()),
     }
 }

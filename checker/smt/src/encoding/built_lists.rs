@@ -10,12 +10,14 @@
 use super::element_exprs::{part_of, with_element};
 use super::formula::TermScope;
 use super::list_functions::{ListFunction, ListFunctionId};
+use super::list_order::{EditedList, item};
 use super::list_sums::ListSums;
 use super::lists::{FIRST, ListTerm};
 use super::position::PathPosition;
 use super::record_elements::record_id;
 use super::translator::Translator;
 use super::{INT, and, apply, between, clamped, integer, is_among, or};
+use selvedge_spec::ir::{Expr, Literal};
 use selvedge_spec::ir::{ListQuery, ValueExpr};
 use selvedge_spec::places::{PlaceId, ValueSort};
 
@@ -38,9 +40,17 @@ pub(super) struct BuiltList {
 
 #[derive(Clone)]
 pub(super) struct Edit {
-    pub(super) element: ValueExpr,
+    pub(super) element: EditedElement,
     /// The term for the change of the length by this edit: 1, 0 or -1.
     pub(super) length_change: String,
+}
+
+/// The element that an edit adds or removes.
+#[derive(Clone)]
+pub(super) enum EditedElement {
+    Value(ValueExpr),
+    /// The item of the base at the index with this term.
+    At(String),
 }
 
 /// The kind of the edits of a built list, which decides the laws that it has.
@@ -85,6 +95,13 @@ pub(super) fn assert_laws_for_built_lists(translator: &mut Translator<'_, '_>, f
     }
 }
 
+/// Asserts the laws of order for all lists that are built so far.
+pub(super) fn assert_laws_of_order(translator: &mut Translator<'_, '_>) {
+    for list in translator.aggregates.built_lists.lists.clone() {
+        list.assert_law(translator, |translator| list.law_of_order(translator));
+    }
+}
+
 /// Returns the term for the first element of the list with an identifier.
 pub(super) fn first_element(translator: &mut Translator<'_, '_>, id: &str) -> String {
     if !translator.aggregates.built_lists.reads_first_elements {
@@ -105,6 +122,9 @@ impl BuiltList {
         if translator.aggregates.built_lists.reads_first_elements {
             self.assert_law(translator, |translator| self.law_of_first_element(translator));
         }
+        if translator.aggregates.list_order.is_read() {
+            self.assert_law(translator, |translator| self.law_of_order(translator));
+        }
         translator.aggregates.built_lists.lists.push(self);
     }
 
@@ -122,19 +142,41 @@ impl BuiltList {
         }
     }
 
+    /// Returns the terms for the elements of the edits; `None` if one has none.
+    fn values(&self, translator: &mut Translator<'_, '_>) -> Option<Vec<String>> {
+        let is_record = translator.worlds.signature.element_sort(self.place) == ValueSort::Record;
+        let value = |Edit { element, .. }: &Edit| match element {
+            EditedElement::At(index) => Some(item(&self.base_id, index)),
+            EditedElement::Value(element) if is_record => record_id(translator, self.place, element, &self.scope),
+            EditedElement::Value(element) => Some(translator.operand(&part_of(element, &[])?, &self.scope)),
+        };
+        self.edits.iter().map(value).collect()
+    }
+
+    /// Returns the law that gives the items by those of the base. There is one for appended elements, and for one that is removed.
+    fn law_of_order(&self, translator: &mut Translator<'_, '_>) -> Option<String> {
+        let base = EditedList { id: &self.base_id, length: self.base_length.as_ref()? };
+        match (&self.kind, &self.edits[..]) {
+            _ if translator.worlds.domain.is_finite => None,
+            (EditKind::Appends, _) => Some(base.appended(&self.id, &self.values(translator)?)),
+            (EditKind::Removals(_), [Edit { element: EditedElement::At(index), .. }]) => {
+                Some(base.without_index(&self.id, index))
+            }
+            (EditKind::Removals(_), [removal]) => {
+                let value = self.values(translator)?.pop()?;
+                let index = translator.text.constant();
+                let occurs = format!("(< {} 0)", removal.length_change);
+                Some(and(&[base.is_first_index(&index, &value, &occurs), base.without_index(&self.id, &index)]))
+            }
+            (EditKind::Removals(_) | EditKind::Mixed(_), _) => None,
+        }
+    }
+
     /// Returns the law that `append` keeps the first element unless there was none, and `remove` unless it takes that value.
     /// There is none for mixed edits, or if the script does not encode the length of the base.
     fn law_of_first_element(&self, translator: &mut Translator<'_, '_>) -> Option<String> {
         let was_empty = format!("(= {} 0)", self.base_length.as_ref()?);
-        let mut values = Vec::new();
-        for Edit { element, .. } in &self.edits {
-            values.push(if translator.worlds.signature.element_sort(self.place) == ValueSort::Record {
-                record_id(translator, self.place, element, &self.scope)?
-            } else {
-                translator.operand(&part_of(element, &[])?, &self.scope)
-            });
-        }
-
+        let values = self.values(translator)?;
         let [before, after] = [&self.base_id, &self.id].map(|id| format!("({FIRST} {id})"));
         match &self.kind {
             EditKind::Appends => Some(format!("(= {after} (ite {was_empty} {} {before}))", values.first()?)),
@@ -175,12 +217,27 @@ impl BuiltList {
         let mut contributions = Vec::new();
         for Edit { element, length_change } in &self.edits {
             // The condition has no quantifier, so its formula is false exactly if it is.
-            let test = translator.condition(&with_element(&function.condition, element)?, true, &self.scope);
-            let summand = if let ListQuery::Sum(path) = &function.query {
-                // The first step of the path is the element itself, and the others select a field of it.
-                translator.operand(&part_of(element, &path.steps[1..])?, &self.scope)
-            } else {
-                integer(1)
+            let summand = if let ListQuery::Sum(path) = &function.query { Some(path) } else { None };
+            let (test, summand) = match element {
+                EditedElement::Value(element) => {
+                    // The first step of the path is the element itself, and the others select a field of it.
+                    let summand = summand
+                        .map_or(Some(Expr::Literal(Literal::Int(1))), |path| part_of(element, &path.steps[1..]))?;
+                    (
+                        translator.condition(&with_element(&function.condition, element)?, true, &self.scope),
+                        translator.operand(&summand, &self.scope),
+                    )
+                }
+                EditedElement::At(_) if translator.worlds.signature.element_sort(self.place) == ValueSort::Record => {
+                    return None;
+                }
+                EditedElement::At(index) => {
+                    let item = item(&self.base_id, index);
+                    (
+                        translator.condition(&function.condition, true, &self.scope.with_element(&item, None)),
+                        summand.map_or(integer(1), |_| item),
+                    )
+                }
             };
             let signed = match self.kind {
                 EditKind::Appends => summand,

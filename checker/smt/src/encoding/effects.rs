@@ -9,6 +9,7 @@ use super::operands::FieldOffset;
 use super::signature::RowFunction;
 use super::translator::Translator;
 use super::{FALSE, KEY, TRUE, and, is_among};
+use selvedge_spec::ir::Conditional;
 use selvedge_spec::ir::{
     Assignment, Change, Comparison, Effect, EntityId, Expr, FieldId, OutcomeId, Path, Root, Slot, Step, Target,
     ValueExpr,
@@ -150,6 +151,7 @@ impl<'a> Effects<'_, 'a> {
     fn writes_of_assignment(&mut self, place: PlaceId, source: &ValueExpr, scope: &TermScope) -> Writes {
         match source {
             ValueExpr::Absent => vec![(RowFunction::Has(place), FALSE.to_owned())],
+            ValueExpr::If(choice) => self.writes_of_choice(place, choice, scope),
             ValueExpr::Record(_, fields) => self.writes_of_record(place, fields, scope),
             ValueExpr::Path(path) if !self.translator.worlds.signature.is_list(place) => {
                 self.writes_of_copy(place, path, scope)
@@ -161,6 +163,11 @@ impl<'a> Effects<'_, 'a> {
             ValueExpr::List(base, edits) => {
                 let contents = self.writes_of_contents(place, source, scope);
                 let identifier = self.list_assignment(place, scope).identifier(base, edits);
+                [contents, writes_of_value(place, PlaceTerms::present(identifier))].concat()
+            }
+            ValueExpr::Retained(retained) => {
+                let contents = self.writes_of_contents(place, source, scope);
+                let identifier = self.list_assignment(place, scope).identifier_of_kept(retained.kept());
                 [contents, writes_of_value(place, PlaceTerms::present(identifier))].concat()
             }
             // A literal may be a list too.
@@ -178,6 +185,27 @@ impl<'a> Effects<'_, 'a> {
                 writes_of_value(place, PlaceTerms::present(self.translator.operand(number, scope)))
             }
         }
+    }
+
+    /// Merges the writes of two branches. A function that only one of them writes means nothing after the other.
+    fn writes_of_choice(&mut self, place: PlaceId, choice: &Conditional, scope: &TermScope) -> Writes {
+        // The condition has no quantifier, so its formula is exact.
+        let condition = self.translator.condition(choice.condition(), true, scope);
+        let [mut merged, otherwise] = [true, false].map(|holds| {
+            let is_chosen = if holds { condition.clone() } else { format!("(not {condition})") };
+            let is_taken = &and(&[self.is_taken.to_owned(), is_chosen]);
+            let mut branch = Effects { translator: self.translator.reborrow(), ignored: self.ignored, is_taken };
+            branch.writes_of_assignment(place, choice.branch(holds), scope)
+        });
+
+        for (function, other) in otherwise {
+            match merged.iter_mut().find(|(written, _)| *written == function) {
+                Some((_, term)) if *term == other => {}
+                Some((_, term)) => *term = format!("(ite {condition} {term} {other})"),
+                None => merged.push((function, other)),
+            }
+        }
+        merged
     }
 
     /// Lists the writes for a record that is written out field by field.

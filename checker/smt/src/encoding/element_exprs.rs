@@ -38,7 +38,8 @@ pub(super) fn reads_only_elements(elements: &Elements) -> bool {
         | Expr::Implies(..)
         | Expr::Arithmetic(..)
         | Expr::Convert(..) => false,
-        Expr::In(..)
+        Expr::Position(_)
+        | Expr::In(..)
         | Expr::Exists(..)
         | Expr::Gone
         | Expr::Record(..)
@@ -68,10 +69,26 @@ pub(super) fn sought_value<'e>(elements: &'e Elements, scope: &TermScope) -> Opt
         return None;
     };
 
-    let has_condition_on_list = value.reads_elements();
+    let has_condition_on_list = value.reads_elements() || value.reads_position();
     let mut reads_own_element = false;
     value.visit_paths(&mut |path| reads_own_element |= path.root == own_element);
     if has_condition_on_list || reads_own_element { None } else { Some(value) }
+}
+
+/// Returns true if a condition on elements reads the index of its own element.
+pub(super) fn reads_own_position(condition: &Expr, scope: &TermScope) -> bool {
+    condition.contains(|part| *part == Expr::Position(scope.elements.len()))
+}
+
+/// Returns `(Lt, n)` for `index < n`, where `index` is that of the own element, and `n` is the same for all elements.
+pub(super) fn compared_position<'e>(condition: &'e Expr, scope: &TermScope) -> Option<(Comparison, &'e Expr)> {
+    let Expr::Compare(comparison, left, right) = condition else { return None };
+    let own = scope.elements.len();
+    // Within `n`, another condition on elements would have the next depth. It is the same without this element if it binds none.
+    let is_plain_length = |part: &Expr| !matches!(part, Expr::Elements(inner) if inner.query != ListQuery::Count || inner.condition != Expr::ALWAYS);
+    let mut reads_element = right.contains(|part| *part == Expr::Position(own) || !is_plain_length(part));
+    right.visit_paths(&mut |path| reads_element |= path.root == Root::Element(own));
+    if **left == Expr::Position(own) && !reads_element { Some((*comparison, right)) } else { None }
 }
 
 /// Returns the limit that all elements keep if an outermost `all` or `some` has a truth value.

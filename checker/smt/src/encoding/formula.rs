@@ -36,6 +36,8 @@ pub struct TermScope {
     pub keys: Vec<String>,
     /// The values of the bound elements of lists.
     pub elements: Vec<String>,
+    /// Their indices, where the condition reads them.
+    pub positions: Vec<Option<String>>,
     /// The world that the condition reads.
     pub moment: Moment,
     /// The term for `now`.
@@ -54,6 +56,7 @@ impl TermScope {
             key: String::new(),
             keys: Vec::new(),
             elements: Vec::new(),
+            positions: Vec::new(),
             moment,
             clock: NOW.to_owned(),
             unchanged_row: None,
@@ -64,6 +67,14 @@ impl TermScope {
     pub fn bind(&self, entity: EntityId, key: &str) -> Self {
         let mut inner = Self { roots: self.roots.bind(entity), ..self.clone() };
         inner.keys.push(key.to_owned());
+        inner
+    }
+
+    /// Returns the scope inside one more condition on elements.
+    pub(super) fn with_element(&self, element: &str, position: Option<&str>) -> Self {
+        let mut inner = self.clone();
+        inner.elements.push(element.to_owned());
+        inner.positions.push(position.map(str::to_owned));
         inner
     }
 

@@ -7,12 +7,16 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+use super::TRUE;
+use super::built_lists::assert_laws_of_order;
 use super::built_lists::{assert_laws_for_built_lists, first_element};
+use super::element_exprs::{compared_position, reads_own_position};
 use super::element_exprs::{
     limit_of_elements, reads_inside_elements, reads_only_elements, sought_value, whole_element,
 };
 use super::formula::{Moment, TermScope};
 use super::list_functions::{FunctionLaws, ListFunction, ListFunctionId};
+use super::list_order::{Occurrence, at_most, is_index, item};
 use super::list_sums::sum_keeps_limit;
 use super::lists::ListTerm;
 use super::quantifiers::Quantifier;
@@ -20,6 +24,7 @@ use super::record_elements::FlatRecord;
 use super::translator::{TermSite, Translator};
 use super::world::Worlds;
 use super::{and, has_value, or};
+use selvedge_spec::ir::{Comparison, Path, Root};
 use selvedge_spec::ir::{Elements, Expr, IntRange, Lengths, ListQuery};
 use selvedge_spec::places::PlaceId;
 
@@ -86,11 +91,17 @@ impl ListCondition<'_> {
     /// States that `all`, `some` or `first` has a value, in terms of the values that occur in the list.
     fn over_occurrences(self, translator: &mut Translator<'_, '_>, value: bool) -> String {
         let list = translator.list_at(&self.elements.list, self.scope);
+        if reads_own_position(&self.elements.condition, self.scope) && self.elements.query != ListQuery::First {
+            return self.over_indices(translator, &list, value);
+        }
+
         // `some e: e == sought` is `sought in list`, and needs no quantifier.
         if let Some(sought) = sought_value(self.elements, self.scope)
             && self.elements.query == ListQuery::Some
         {
-            return has_value(list.contains(&translator.operand(sought, self.scope)), value);
+            let sought = translator.operand(sought, self.scope);
+            self.note_occurrence(translator, &list, &sought);
+            return has_value(list.contains(&sought), value);
         }
         if self.elements.query == ListQuery::First {
             return self.of_first_element(translator, &list, value);
@@ -100,19 +111,96 @@ impl ListCondition<'_> {
         let speaks_of_every_element = (self.elements.query == ListQuery::All) == value;
         if speaks_of_every_element {
             Quantifier::All.over_values(translator, &|translator, element| {
-                format!("(=> {} {})", list.contains(element), self.for_element(translator, element, value))
+                format!("(=> {} {})", list.contains(element), self.for_element(translator, element, None, value))
             })
         } else {
-            Quantifier::Some
-                .over_values(translator, &|translator, element| self.is_witness(translator, &list, element, value))
+            Quantifier::Some.over_values(translator, &|translator, element| {
+                self.note_occurrence(translator, &list, element);
+                self.is_witness(translator, &list, element, None, value)
+            })
+        }
+    }
+
+    /// States that `all` or `some` has a value, in terms of the item at each index. A finite script leaves it to the solver.
+    fn over_indices(self, translator: &mut Translator<'_, '_>, list: &ListTerm, value: bool) -> String {
+        let id = read_order(translator, &self.elements.list, self.scope);
+        let holds_at = |translator: &mut Translator<'_, '_>, index: &str| {
+            self.is_witness(translator, list, &item(&id, index), Some(index), value)
+        };
+        let speaks_of_every_element = (self.elements.query == ListQuery::All) == value;
+        if let (ListQuery::Some, Some(index)) = (&self.elements.query, self.only_index()) {
+            let index = translator.operand(index, self.scope);
+            let is_there = is_index(&index, &list.length);
+            let holds = holds_at(translator, &index);
+            return if value { and(&[is_there, holds]) } else { format!("(=> {is_there} {holds})") };
+        }
+        match (translator.worlds.domain.is_finite, speaks_of_every_element) {
+            (true, _) => TRUE.to_owned(),
+            (false, true) => Quantifier::All.over_values(translator, &|translator, index| {
+                format!("(=> {} {})", is_index(index, &list.length), holds_at(translator, index))
+            }),
+            (false, false) => Quantifier::Some.over_values(translator, &|translator, index| {
+                and(&[is_index(index, &list.length), holds_at(translator, index)])
+            }),
+        }
+    }
+
+    /// Returns the index of the one element that can satisfy the condition, as for `list[index]`.
+    fn only_index(&self) -> Option<&Expr> {
+        let first =
+            if let Expr::All(parts) = &self.elements.condition { parts.first()? } else { &self.elements.condition };
+        compared_position(first, self.scope)
+            .filter(|(comparison, _)| *comparison == Comparison::Eq)
+            .map(|(_, index)| index)
+    }
+
+    /// Encodes a count or a sum over the item at one index, if its condition has an exact formula.
+    fn total_at_index(self, translator: &mut Translator<'_, '_>) -> Option<String> {
+        let index = self.only_index()?;
+        let has_quantifier =
+            self.elements.condition.contains(|part| matches!(part, Expr::Elements(inner) if !inner.is_number()));
+        if has_quantifier
+            || self.elements.condition.relates_rows()
+            || matches!(self.encoding(translator.worlds), ElementsEncoding::Unknown)
+        {
+            return None;
+        }
+        let index = translator.operand(index, self.scope);
+        let list = translator.list_at(&self.elements.list, self.scope);
+        let element = item(&read_order(translator, &self.elements.list, self.scope), &index);
+        let is_there = is_index(&index, &list.length);
+        if !translator.has_bound_variable() {
+            translator.text.assert(&format!("(=> {is_there} {})", list.contains(&element)));
+        }
+        let inner = self.scope.with_element(&element, Some(&index));
+        let holds = translator.condition(&self.elements.condition, true, &inner);
+        let summand = self
+            .elements
+            .summand()
+            .map_or_else(|| "1".to_owned(), |path| translator.operand(&Expr::Path(path.clone()), &inner));
+        Some(format!("(ite (and {is_there} {holds}) {summand} 0)"))
+    }
+
+    /// Notes a value for the laws of order.
+    fn note_occurrence(self, translator: &mut Translator<'_, '_>, list: &ListTerm, value: &str) {
+        if translator.term_site() == TermSite::UnboundedScript && !matches!(self.elements.list.root, Root::Element(_)) {
+            let id = translator.value_at(&self.elements.list, self.scope);
+            translator
+                .aggregates
+                .list_order
+                .note(translator.text, Occurrence { id, list: list.clone(), value: value.to_owned() });
         }
     }
 
     /// States that the condition on elements has a value for `element`.
-    fn for_element(self, translator: &mut Translator<'_, '_>, element: &str, value: bool) -> String {
-        let mut inner = self.scope.clone();
-        inner.elements.push(element.to_owned());
-        translator.condition(&self.elements.condition, value, &inner)
+    fn for_element(
+        self,
+        translator: &mut Translator<'_, '_>,
+        element: &str,
+        position: Option<&str>,
+        value: bool,
+    ) -> String {
+        translator.condition(&self.elements.condition, value, &self.scope.with_element(element, position))
     }
 
     /// States that the list has an element, and that the condition on elements has a value for that element.
@@ -120,8 +208,15 @@ impl ListCondition<'_> {
     /// For a flat record, it adds the axiom that the element is the only record with its fields:
     /// `e == Job { size: e.size }`. An edit that removes a record with these fields then removes this very element. The
     /// axiom is true of every real element, so stating it only for witnesses can at worst lose a proof.
-    fn is_witness(self, translator: &mut Translator<'_, '_>, list: &ListTerm, element: &str, value: bool) -> String {
-        let mut parts = vec![list.contains(element), self.for_element(translator, element, value)];
+    fn is_witness(
+        self,
+        translator: &mut Translator<'_, '_>,
+        list: &ListTerm,
+        element: &str,
+        position: Option<&str>,
+        value: bool,
+    ) -> String {
+        let mut parts = vec![list.contains(element), self.for_element(translator, element, position, value)];
         let record = FlatRecord::in_condition(translator.worlds, self.elements, self.scope);
         parts.extend(record.map(|record| record.is_determined(element)));
         and(&parts)
@@ -133,13 +228,16 @@ impl ListCondition<'_> {
         translator.gaps.mark_approximated(ORDER);
         let identifier = translator.value_at(&self.elements.list, self.scope);
         let first = first_element(translator, &identifier);
-        let of_element = self.is_witness(translator, list, &first, value);
+        let of_element = self.is_witness(translator, list, &first, Some("0"), value);
         // `first` is also false for an empty list.
         if value { of_element } else { or(&[format!("(= {} 0)", list.length), of_element]) }
     }
 
     /// Encodes a count or a sum over elements.
     pub(super) fn count_or_sum(self, translator: &mut Translator<'_, '_>) -> String {
+        if let Some(total) = self.total_at_index(translator) {
+            return total;
+        }
         if self.elements.query == ListQuery::Count && !reads_inside_elements(self.elements) {
             let place = translator.places.of_path(&self.elements.list, &self.scope.roots).expect("a list is no state");
             // The length of a text is a count too, but a text has no type of elements.
@@ -152,6 +250,9 @@ impl ListCondition<'_> {
             let counts_every_element = self.elements.condition == Expr::ALWAYS;
             if counts_every_element {
                 return list.length;
+            }
+            if let Some((Comparison::Lt, limit)) = compared_position(&self.elements.condition, self.scope) {
+                return at_most(&translator.operand(limit, self.scope), &list.length);
             }
             // With the condition `e == sought`, the count is the number of occurrences of that value.
             if let Some(sought) = sought_value(self.elements, self.scope) {
@@ -253,6 +354,17 @@ impl ListCondition<'_> {
     fn is_function_of_list(self) -> bool {
         self.scope.elements.is_empty() && reads_only_elements(self.elements)
     }
+}
+
+/// Adds the order of lists to the script if it lacks that, and returns the identifier of a list.
+pub(super) fn read_order(translator: &mut Translator<'_, '_>, list: &Path, scope: &TermScope) -> String {
+    translator.gaps.mark_approximated(ORDER);
+    if !translator.aggregates.list_order.is_read() {
+        let has_laws = !translator.worlds.domain.is_finite;
+        translator.aggregates.list_order.begin_to_read(translator.text, has_laws);
+        assert_laws_of_order(translator);
+    }
+    translator.value_at(list, scope)
 }
 
 fn laws_of<'s, 'a>(translator: &'s mut Translator<'_, 'a>, function: ListFunctionId) -> FunctionLaws<'s, 'a> {

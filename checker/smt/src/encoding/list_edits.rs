@@ -3,13 +3,15 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use super::built_lists::{BuiltList, Edit, EditKind};
+use super::built_lists::{BuiltList, Edit, EditKind, EditedElement};
 use super::formula::TermScope;
 use super::lists::ListTerm;
 use super::record_elements::record_id;
+use super::retained::KeptElements;
 use super::translator::{TermSite, Translator};
 use super::tuples::key_sort;
 use super::{KEY, integer, is_among};
+use selvedge_spec::ir::Elements;
 use selvedge_spec::ir::{EntityId, ListEdit, ValueExpr};
 use selvedge_spec::places::{PlaceId, ValueSort};
 
@@ -36,8 +38,13 @@ impl ListAssignment<'_, '_> {
         let (base, edits) = match source {
             ValueExpr::Path(path) => return self.translator.list_at(path, self.scope),
             ValueExpr::Literal(literal) => return ListTerm::constant(self.translator.text, &literal.into()),
+            ValueExpr::Retained(retained) => {
+                return KeptElements { kept: retained.kept(), scope: self.scope }.contents(&mut self.translator);
+            }
             ValueExpr::List(base, edits) => (base, edits),
-            ValueExpr::Record(..) | ValueExpr::Number(_) | ValueExpr::Absent => unreachable!("the value is a list"),
+            ValueExpr::Record(..) | ValueExpr::Number(_) | ValueExpr::Absent | ValueExpr::If(_) => {
+                unreachable!("the value is a list")
+            }
         };
 
         let mut list = self.assigned_list(base);
@@ -75,7 +82,11 @@ impl ListAssignment<'_, '_> {
             ValueExpr::Literal(literal) => Some(self.translator.text.literal(&literal.into())),
             ValueExpr::Path(path) => Some(self.translator.value_at(path, self.scope)),
             ValueExpr::Number(number) => Some(self.translator.operand(number, self.scope)),
-            ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => None,
+            ValueExpr::Retained(_)
+            | ValueExpr::Record(..)
+            | ValueExpr::List(..)
+            | ValueExpr::Absent
+            | ValueExpr::If(_) => None,
         }
     }
 
@@ -127,6 +138,13 @@ impl ListAssignment<'_, '_> {
         id
     }
 
+    /// Returns the identifier of the list of some elements of another, and asserts its laws.
+    pub(super) fn identifier_of_kept(&mut self, kept: &Elements) -> String {
+        KeptElements { kept, scope: self.scope }
+            .identifier(&mut self.translator, self.place, self.is_taken)
+            .unwrap_or_else(|| self.any_for_each_row())
+    }
+
     /// Collects what the laws need to know of some edits, and declares the identifier of their result; `None` if no law
     /// can describe them.
     fn built_list(&mut self, base: &ValueExpr, edits: &[(ListEdit, ValueExpr)]) -> Option<BuiltList> {
@@ -143,7 +161,12 @@ impl ListAssignment<'_, '_> {
         let base_id = match base {
             ValueExpr::Literal(literal) => self.translator.text.literal(&literal.into()),
             ValueExpr::Path(path) => self.translator.value_at(path, self.scope),
-            ValueExpr::List(..) | ValueExpr::Record(..) | ValueExpr::Number(_) | ValueExpr::Absent => return None,
+            ValueExpr::Retained(retained) => self.identifier_of_kept(retained.kept()),
+            ValueExpr::List(..)
+            | ValueExpr::Record(..)
+            | ValueExpr::Number(_)
+            | ValueExpr::Absent
+            | ValueExpr::If(_) => return None,
         };
 
         let elements = edits.iter().map(|(_, element)| element.clone());
@@ -154,7 +177,7 @@ impl ListAssignment<'_, '_> {
             base_length,
             edits: elements
                 .zip(length_changes)
-                .map(|(element, length_change)| Edit { element, length_change })
+                .map(|(element, length_change)| Edit { element: EditedElement::Value(element), length_change })
                 .collect(),
             kind,
             scope: self.scope.clone(),
@@ -178,7 +201,7 @@ impl ListAssignment<'_, '_> {
             return None;
         }
         // Elements are compared as integers, so a record needs an identifier, which not every record can get.
-        let are_comparable = self.element_sort() == ValueSort::Int
+        let are_comparable = matches!(self.element_sort(), ValueSort::Int | ValueSort::Enum | ValueSort::Bool)
             || edits
                 .iter()
                 .all(|(_, element)| record_id(&mut self.translator, self.place, element, self.scope).is_some());

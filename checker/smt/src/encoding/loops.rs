@@ -152,9 +152,12 @@ impl Repeats<'_> {
         let operand = match operation {
             Arithmetic::Add | Arithmetic::Sub => self.total_stride(translator, operand),
             // A limit or a modulus applies once, to the total. A value with `*` or `/` here has no stride.
-            Arithmetic::Min | Arithmetic::Max | Arithmetic::Rem | Arithmetic::Mul | Arithmetic::Div => {
-                translator.operand(operand, &self.answer.scope)
-            }
+            Arithmetic::Min
+            | Arithmetic::Max
+            | Arithmetic::Rem
+            | Arithmetic::Mul
+            | Arithmetic::Div
+            | Arithmetic::Bits(..) => translator.operand(operand, &self.answer.scope),
         };
         computed(*operation, &inner, &operand)
     }

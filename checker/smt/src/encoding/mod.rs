@@ -41,7 +41,7 @@
 //! A count or a sum over any number of rows is the terms of the named keys, plus an unknown *rest* for all other keys.
 //!
 //! The value at the place of a list is its *identifier*, an integer of the solver's choice that copies of the list
-//! share. Its *contents* are its length and the number of *occurrences* of each value; the order is no part of them. If
+//! share. Its *contents* are its length and the number of *occurrences* of each value; the order is a function of the identifier. If
 //! no command and no rule looks into a list, the script has only identifiers. A count, a sum or a test that the contents
 //! do not decide is a *list function*: an uninterpreted function of the identifier, like `(query0 list)`.
 //!
@@ -75,10 +75,10 @@
 //! | job | borrows | modules |
 //! |---|---|---|
 //! | terms for keys, rows, lists and time | the text or the worlds | `tuples`, `records`, `rows`, `basis`, `lists`, `clock` |
-//! | laws, which translate no expression | the text, the worlds, their own subject | `sum_laws`, `list_laws`, `list_sums`, `products` |
+//! | laws, which translate no expression | the text, the worlds, their own subject | `sum_laws`, `list_laws`, `list_order`, `list_sums`, `products` |
 //! | the worlds along a path | the text and the worlds | `first_world`, `next_world` |
 //! | expressions | all, as a `Translator` | `translator`, `operands`, `formula`, `quantifiers`, `instants`, `wrapping`, `list_conditions`, `element_exprs`, `record_elements` |
-//! | one step | a `Translator` | `step`, `effects`, `list_edits`, `step_rules`, `row_step` |
+//! | one step | a `Translator` | `step`, `effects`, `list_edits`, `retained`, `step_rules`, `row_step` |
 //! | several steps | a `Translator` | `paths`, `loops`, `recurrences` |
 
 mod basis;
@@ -97,6 +97,7 @@ mod list_conditions;
 mod list_edits;
 mod list_functions;
 mod list_laws;
+mod list_order;
 mod list_sums;
 pub mod lists;
 pub mod loops;
@@ -109,6 +110,7 @@ mod quantifiers;
 mod record_elements;
 pub mod records;
 mod recurrences;
+mod retained;
 pub mod row_step;
 mod rows;
 pub mod script;

@@ -18,6 +18,7 @@ use super::translator::Translator;
 use super::tuples::key_from;
 use super::wrapping::{declare_wrapping, wrapped, wraps_at_most_once};
 use super::{FALSE, TRUE, and, has_value, integer};
+use selvedge_spec::ir::BitOperation;
 use selvedge_spec::ir::{Arithmetic, EntityId, Expr, Path, Root, Step};
 use selvedge_spec::places::PlaceId;
 
@@ -81,6 +82,9 @@ impl Translator<'_, '_> {
                 let left = self.operand(left, scope);
                 let right = self.operand(right, scope);
                 computed(*operator, &left, &right)
+            }
+            Expr::Position(depth) => {
+                scope.positions[*depth].clone().unwrap_or_else(|| self.gaps.unsupported_term("indices into lists"))
             }
             Expr::Count(rows) => Summation { rows, summand: None }.total(self, scope),
             Expr::Sum(path, rows) => Summation { rows, summand: Some(path) }.total(self, scope),
@@ -314,5 +318,19 @@ pub(super) fn computed(operator: Arithmetic, left: &str, right: &str) -> String 
         Arithmetic::Div => format!("(div {left} {right})"),
         Arithmetic::Rem => format!("(mod {left} {right})"),
         Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul => format!("({} {left} {right})", operator.symbol()),
+        Arithmetic::Bits(operation, width) => {
+            let common = (0..width)
+                .map(|bit| 1_u64 << bit)
+                .map(|unit| format!(" (ite (= 1 (mod (div a {unit}) 2) (mod (div b {unit}) 2)) {unit} 0)"));
+            let result = match operation {
+                BitOperation::And => "c",
+                BitOperation::Or => "(- (+ a b) c)",
+                BitOperation::Xor => "(- (+ a b) c c)",
+            };
+            let [left, right] = [left, right].map(|operand| format!("(mod {operand} {})", 1_u128 << width));
+            // The limits change no value. Without them, the solver would have to try the bits to find them.
+            let common = format!("(let ((c (+ 0{}))) (ite (< a c) a (ite (< b c) b c)))", common.collect::<String>());
+            format!("(let ((a {left}) (b {right})) (let ((c {common})) {result}))")
+        }
     }
 }

@@ -1,5 +1,6 @@
 //! Classifies an assignment by what it does to its field if it is repeated, once in each *round* of a loop.
 
+use selvedge_spec::ir::operands;
 use selvedge_spec::ir::{Arithmetic, Assignment, Expr, Path, Root, Slot, Step, ValueExpr};
 
 /// The way in which an assignment changes its field from round to round.
@@ -19,8 +20,10 @@ impl Recurrence {
         match &set.value {
             ValueExpr::Number(value) if has_stride(value, field) => Self::Stride,
             ValueExpr::Number(value) if value.contains(|part| computes_from(part, field)) => Self::Other,
-            // `base` is the list before its edits: a path, or the empty list. Edits of a path pile up over the rounds.
-            ValueExpr::List(base, _) if matches!(**base, ValueExpr::Path(_)) => Self::Other,
+            // `base` is the list before its edits: a stored one, or the empty list. Edits of a stored one pile up over the rounds.
+            ValueExpr::List(base, _) if !matches!(**base, ValueExpr::Literal(_)) => Self::Other,
+            ValueExpr::Retained(_) => Self::Other,
+            ValueExpr::If(_) if operands(&set.value).iter().any(|it| it.contains(|part| part == field)) => Self::Other,
             _ => Self::Overwrite,
         }
     }
@@ -37,7 +40,7 @@ fn has_stride(value: &Expr, field: &Expr) -> bool {
         Expr::Arithmetic(operation, left, right) if !right.contains(|part| part == field) => match operation {
             Arithmetic::Add | Arithmetic::Sub => without_conversions(left) == field,
             Arithmetic::Min | Arithmetic::Max | Arithmetic::Rem => has_stride(left, field),
-            Arithmetic::Mul | Arithmetic::Div => false,
+            Arithmetic::Mul | Arithmetic::Div | Arithmetic::Bits(..) => false,
         },
         _ => false,
     }

@@ -115,7 +115,7 @@ impl RowTerm<'_> {
                 Known::Any => TRUE.to_owned(),
                 Known::Bool(known) => format!("(= {value} {})", u8::from(*known)),
                 Known::Int(set) => {
-                    let in_ranges = set.ranges.iter().map(|&(low, high)| between(&value, (low.into(), high.into())));
+                    let in_ranges = set.ranges.iter().map(|&(low, high)| between(&value, (low, high)));
                     or(&in_ranges.collect::<Vec<_>>())
                 }
                 Known::Enum(variants) => is_among(&value, &variants.iter().map(usize::to_string).collect::<Vec<_>>()),

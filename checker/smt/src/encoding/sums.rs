@@ -135,7 +135,7 @@ impl EncodedSums {
     pub(super) fn note_count_limit(&mut self, order: Comparison, left: &Expr, right: &Expr) {
         if let (Expr::Count(rows), Expr::Literal(Literal::Int(constant))) = (left, right) {
             let excludes_constant = matches!(order, Comparison::Lt | Comparison::Ge);
-            let limit = i128::from(*constant) - i128::from(excludes_constant);
+            let limit = *constant - i128::from(excludes_constant);
             if limit > 1 {
                 self.count_limits.insert((rows.entity, limit));
             }

@@ -14,6 +14,7 @@ use super::formula::TermScope;
 use super::gaps::Gaps;
 use super::list_conditions::ListCondition;
 use super::list_functions::ListFunctions;
+use super::list_order::ListOrder;
 use super::position::PathPosition;
 use super::quantifiers::Quantifier;
 use super::signature::RowFunction;
@@ -42,6 +43,7 @@ pub(super) struct Aggregates {
     pub(super) sums: EncodedSums,
     pub(super) list_functions: ListFunctions,
     pub(super) built_lists: BuiltLists,
+    pub(super) list_order: ListOrder,
 }
 
 /// The position of a term, which decides what may be asserted about it.

@@ -90,7 +90,9 @@ impl RowQuantity<'_> {
     fn greatest_in(self, row: &Scope<'_>, sign: i64) -> Option<i64> {
         let Some(list) = self.list else { return row.number(self.number).ok()?.checked_mul(sign) };
         let elements = row.find(list).ok()??.elements()?;
-        let signed = |element: &Value| if let Value::Int(number) = element { number.checked_mul(sign) } else { None };
+        let signed = |element: &Value| {
+            if let Value::Int(number) = element { i64::try_from(*number).ok()?.checked_mul(sign) } else { None }
+        };
         elements.iter().filter_map(signed).max()
     }
 }

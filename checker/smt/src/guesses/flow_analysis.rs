@@ -166,5 +166,5 @@ fn limited_path(condition: &Expr) -> Option<(&Path, i64)> {
     else {
         return None;
     };
-    if let Value::Int(limit) = limit.into() { Some((path, limit)) } else { None }
+    if let Value::Int(limit) = limit.into() { Some((path, limit.try_into().ok()?)) } else { None }
 }

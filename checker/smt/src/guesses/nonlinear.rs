@@ -43,7 +43,12 @@ impl NumberAssignment {
         let value = match &set.value {
             ValueExpr::Number(value) => (**value).clone(),
             ValueExpr::Path(path) => Expr::Path(path.clone()),
-            ValueExpr::Literal(_) | ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => return None,
+            ValueExpr::Literal(_)
+            | ValueExpr::Retained(_)
+            | ValueExpr::Record(..)
+            | ValueExpr::List(..)
+            | ValueExpr::Absent
+            | ValueExpr::If(_) => return None,
         };
         let mut sources = BTreeSet::new();
         add_fields(&value, &Root::Row, &mut sources);

@@ -3,7 +3,7 @@
 use selvedge_spec::ir::build;
 use selvedge_spec::ir::{
     Comparison, Elements, Entity, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Slot, Step,
-    System, Time, Type, TypeKind, rust_integer_range,
+    System, Time, Type, TypeKind,
 };
 use selvedge_spec::places::{ValueSort, sort_of};
 
@@ -42,9 +42,7 @@ impl RowValue {
     /// Returns true for an `Int` or a Rust integer. Its type says how wide it is, and not what it measures.
     pub(crate) fn is_plain_integer(&self, system: &System) -> bool {
         match &self.ty {
-            Some(Type::Named(id)) => {
-                self.is_number() && rust_integer_range(system.type_def(*id).name.as_str()).is_some()
-            }
+            Some(Type::Named(id)) => self.is_number() && system.type_def(*id).is_rust_integer,
             Some(Type::Int) => self.is_number(),
             _ => false,
         }
@@ -85,8 +83,8 @@ pub(crate) fn compare(comparison: Comparison, left: &Expr, right: &Expr) -> Expr
     Expr::Compare(comparison, left.clone().into(), right.clone().into())
 }
 
-pub(crate) fn int(number: i64) -> Expr {
-    Expr::Literal(Literal::Int(number))
+pub(crate) fn int(number: impl Into<i128>) -> Expr {
+    Expr::Literal(Literal::Int(number.into()))
 }
 
 /// Returns a `Timestamp` as an instant with which a condition can compute.

@@ -44,7 +44,7 @@ fn as_duration(number: &Expr, ty: TypeId) -> Expr {
         Expr::Arithmetic(operation, ..) => match operation {
             Add | Sub | Min | Max => number.map_children(|part, _| as_duration(part, ty)),
             // The 2 in `2 * a.wait` or `a.wait / 2` has no unit.
-            Mul | Div | Rem => number.clone(),
+            Mul | Div | Rem | Arithmetic::Bits(..) => number.clone(),
         },
         Expr::Count(_) => compute(Mul, number.clone(), millis(1)),
         _ => number.clone(),

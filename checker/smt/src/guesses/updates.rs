@@ -20,11 +20,16 @@ pub(super) struct CounterCopy {
 
 impl<'s> Vocabulary<'s> {
     /// Lists the assignments that outcomes make to a row of the entity that this vocabulary describes.
-    pub(super) fn updates(&self) -> Vec<&'s Assignment> {
+    pub(super) fn updates(&self) -> Vec<Assignment> {
         let mut updates = Vec::new();
         for command in &self.row.system.commands {
             let changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
-            updates.extend(changes.filter(|it| it.entity == self.row.entity).flat_map(|change| change.sets));
+            updates.extend(
+                changes
+                    .filter(|it| it.entity == self.row.entity)
+                    .flat_map(|change| change.sets)
+                    .flat_map(Assignment::alternatives),
+            );
         }
         updates
     }

@@ -166,4 +166,8 @@ enum WrittenValue {
     },
     Record(Vec<Self>),
     List(Box<Self>, Vec<(ListEdit, Self)>),
+    /// The elements of a list that a count includes.
+    Retained(Expr),
+    /// The first value if the condition holds, and else the second.
+    If(Expr, Box<[Self; 2]>),
 }

@@ -9,6 +9,7 @@
 
 use super::{Existence, NormalPayload, NormalResult, RelatedResult, RowResult, WrittenValue};
 use crate::diff::logic::{FALSE, TRUE, all, any, compare, constant, differ, not, some_row};
+use selvedge_spec::ir::build::choice;
 use selvedge_spec::ir::{Comparison, Expr, Field, Path, Root, Slot, Step, System, Target, Type, TypeKind};
 
 /// States that two outcomes differ in the addressed row, in their errors, or in the other rows that they change.
@@ -98,6 +99,12 @@ fn values_differ(system: &System, ty: &Type, old: &WrittenValue, new: &WrittenVa
     if old == new {
         return FALSE;
     }
+    if let (WrittenValue::If(condition, branches), other) | (other, WrittenValue::If(condition, branches)) = (old, new)
+    {
+        let [then, otherwise] = branches.each_ref().map(|branch| values_differ(system, ty, branch, other));
+        return choice(condition.clone(), then, otherwise);
+    }
+
     let content_differs = match system.underlying_kind(ty) {
         Some(TypeKind::Record(fields)) => fields_differ(system, fields, &old.parts(fields), &new.parts(fields)),
         // Conditions cannot compare external types, JSON or collections.
@@ -125,7 +132,7 @@ impl WrittenValue {
         match self {
             Self::Value(value) => Some(value.clone()),
             Self::Read { path, .. } => Some(Expr::Path(path.clone())),
-            Self::Absent | Self::Record(_) | Self::List(..) => None,
+            Self::Absent | Self::Record(_) | Self::List(..) | Self::Retained(_) | Self::If(..) => None,
         }
     }
 
@@ -145,7 +152,7 @@ impl WrittenValue {
                 optional: field.optional,
             },
             // The fields of an absent record are absent. A constant, a number or a list has no fields to take apart.
-            Self::Absent | Self::Value(_) | Self::List(..) => self.clone(),
+            Self::Absent | Self::Value(_) | Self::List(..) | Self::Retained(_) | Self::If(..) => self.clone(),
         }
     }
 

@@ -170,10 +170,15 @@ impl<'a> Translator<'a> {
     fn written_value(&self, value: &ValueExpr, types: Types<'a>) -> Result<WrittenValue, Gap> {
         // The JSON of the value must mean the same in both types, which is not so for a string and an instant. The
         // types of a built record are compared field by field below, and an absent value fits any type.
-        if !matches!(value, ValueExpr::Record(..) | ValueExpr::Absent) {
+        if !matches!(value, ValueExpr::Record(..) | ValueExpr::Absent | ValueExpr::If(_)) {
             self.require(types, Likeness::Meaning)?;
         }
         Ok(match value {
+            ValueExpr::If(choice) => {
+                let [then, otherwise] = choice.branches().map(|branch| self.written_value(branch, types));
+                WrittenValue::If(self.condition(choice.condition())?, [then?, otherwise?].into())
+            }
+            ValueExpr::Retained(retained) => WrittenValue::Retained(self.operand(retained.count())?),
             ValueExpr::Absent => WrittenValue::Absent,
             ValueExpr::Literal(literal) => WrittenValue::Value(Expr::Literal(self.literal(literal, types.old)?)),
             ValueExpr::Number(condition) if condition.is_condition() => WrittenValue::Value(self.condition(condition)?),

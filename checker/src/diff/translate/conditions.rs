@@ -55,6 +55,7 @@ impl Translator<'_> {
                 Expr::In(root, states.iter().filter_map(|state| self.state(entity, *state).ok()).collect())
             }
             Expr::Exists(root, exists) => negated_unless(*exists, Expr::Exists(self.root(root)?.0, true)),
+            Expr::Position(depth) => Expr::Position(*depth),
             Expr::Gone => Expr::Gone,
             // A record occurs only as a key, and `Self::key` translates that, because it knows the old type.
             Expr::Record(id, _) => return Err(self.other_type(&Type::Named(*id))),
@@ -117,6 +118,10 @@ impl Translator<'_> {
         }
 
         let item = self.item_types(list.types)?;
+        // The order of a set depends on that of the variants.
+        if condition.reads_position() {
+            self.require(item, Likeness::Layout)?;
+        }
         let mut inner = self.clone();
         inner.elements.push(item);
         let condition = inner.condition(condition)?;

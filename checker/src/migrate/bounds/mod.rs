@@ -93,7 +93,7 @@ pub(super) struct BoundBuilder<'a> {
     /// The columns and inputs on which the rules depend. Only these inputs get several samples.
     pub(super) cone: &'a Cone<'a>,
     /// Numbers that the samples begin with.
-    pub(super) numbers: &'a [i64],
+    pub(super) numbers: &'a [i128],
 }
 
 impl BoundBuilder<'_> {

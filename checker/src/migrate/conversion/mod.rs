@@ -26,7 +26,7 @@ use super::samples::literal;
 use super::union::Union;
 use selvedge_spec::ir::build::{all, not};
 use selvedge_spec::ir::{
-    Assignment, Effect, Expr, FieldId, Literal, RelatedChange, Root, SpanId, StateId, System, Target, ValueExpr,
+    Assignment, Effect, Expr, FieldId, RelatedChange, Root, SpanId, StateId, System, Target, ValueExpr,
 };
 use selvedge_sql_schema::{DefaultValue, FieldDefault, RowConversion};
 use stored_value::StoredValue;
@@ -252,13 +252,5 @@ impl StepBuilder<'_> {
 /// The value of a constant default; absent for a computed one.
 pub(super) fn constant_default(union: &Union<'_>, conversion: &RowConversion, default: &FieldDefault) -> ValueExpr {
     let DefaultValue::Constant(value) = &default.value else { return ValueExpr::Absent };
-    assigned_value(Some(literal(union.new, &union.new.entity(conversion.new).field(default.field).ty, value)))
-}
-
-/// A constant as the value of an assignment.
-pub(super) fn assigned_value(literal: Option<Literal>) -> ValueExpr {
-    match literal {
-        Some(Literal::Record(id, fields)) => ValueExpr::Record(id, fields.into_iter().map(assigned_value).collect()),
-        other => other.map_or(ValueExpr::Absent, ValueExpr::Literal),
-    }
+    ValueExpr::constant(Some(literal(union.new, &union.new.entity(conversion.new).field(default.field).ty, value)))
 }

@@ -183,6 +183,8 @@ impl SliceWriter<'_, '_> {
                 self.describe_parts(value, &edits, scope)
             }
             ValueExpr::Record(..) | ValueExpr::Absent => self.describe_parts(value, &[], scope),
+            ValueExpr::Retained(_) => format!("retain {}", self.describe_parts(value, &[], scope)),
+            ValueExpr::If(_) => format!("if {}", self.describe_parts(value, &[], scope)),
         }
     }
 

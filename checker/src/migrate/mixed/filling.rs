@@ -3,9 +3,9 @@
 //! The *step* of the migration converts the stored rows. The mixed system, in which both versions run at once, leaves
 //! the step out. So it suits only a step that fills new fields and does nothing else.
 
-use crate::migrate::conversion::assigned_value;
 use crate::migrate::samples::literal;
 use crate::migrate::union::Union;
+use selvedge_spec::ir::ValueExpr;
 use selvedge_spec::ir::{Assignment, Effect, EntityId, FieldId, SpanId};
 use selvedge_spec::values::nth;
 use selvedge_sql_schema::RowConversion;
@@ -45,7 +45,8 @@ pub(super) fn add_placeholders(union: &Union<'_>, entity: EntityId, effect: &Eff
         for field in filled_fields(conversion) {
             let declared = union.new.entity(entity).field(field);
             if !declared.optional {
-                let value = assigned_value(Some(literal(union.new, &declared.ty, &nth(union.new, &declared.ty, 0))));
+                let value =
+                    ValueExpr::constant(Some(literal(union.new, &declared.ty, &nth(union.new, &declared.ty, 0))));
                 sets.push(Assignment { field, value, at: SpanId::default() });
             }
         }

@@ -108,6 +108,7 @@ impl<'a> OldRows<'a> {
             }
             Expr::Record(id, fields) => self.built_key(*id, fields)?,
             // `basis is gone` is about a command in flight, and not about stored rows.
+            Expr::Position(depth) => Expr::Position(*depth),
             Expr::Gone => return None,
         })
     }
@@ -309,7 +310,7 @@ fn constant(truth: bool) -> Expr {
     if truth { TRUE } else { FALSE }
 }
 
-fn number(value: i64) -> Expr {
+fn number(value: i128) -> Expr {
     Expr::Literal(Literal::Int(value))
 }
 

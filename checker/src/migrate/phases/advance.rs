@@ -48,7 +48,7 @@ const TEMPLATE: &str = "context phases {
 /// The name of the entity of the phase, and of its command.
 pub(in crate::migrate) const MIGRATION: &str = "the migration";
 /// The key of the only row of that entity.
-pub(in crate::migrate) const PHASE_KEY: i64 = 1;
+pub(in crate::migrate) const PHASE_KEY: i128 = 1;
 
 // The states of `TEMPLATE`, and its outcome that stops the old code.
 pub(in crate::migrate) const OLD: StateId = StateId(0);

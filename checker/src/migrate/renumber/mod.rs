@@ -200,7 +200,8 @@ impl<'a> Renumber<'a> {
             }
             Expr::Elements(elements) => self.elements(elements).into(),
             // These have no ids of their own, and bind nothing.
-            Expr::Gone
+            Expr::Position(_)
+            | Expr::Gone
             | Expr::Compare(..)
             | Expr::Arithmetic(..)
             | Expr::Time(_)
@@ -232,6 +233,15 @@ impl<'a> Renumber<'a> {
                 ValueExpr::Record(self.ids.type_in_union(*id), self.arranged(*id, fields, ValueExpr::Absent))
             }
             ValueExpr::Number(number) => ValueExpr::Number(self.expr(number).into()),
+            ValueExpr::If(choice) => ValueExpr::choice(
+                self.expr(choice.condition()),
+                self.value(&choice.then),
+                self.value(&choice.otherwise),
+            ),
+            ValueExpr::Retained(retained) => {
+                let Expr::Elements(kept) = self.expr(retained.count()) else { unreachable!("a count stays one") };
+                ValueExpr::retained(*kept)
+            }
             ValueExpr::Absent => ValueExpr::Absent,
             ValueExpr::List(list, edits) => ValueExpr::List(
                 self.value(list).into(),

@@ -16,7 +16,7 @@ use selvedge_engine::__private::unbounded::Induction;
 use std::ops::RangeInclusive;
 
 /// The numbers that make no hint. This is a heuristic: the usual samples begin with 1 and 2 anyway.
-const ORDINARY_NUMBERS: RangeInclusive<i64> = 0..=2;
+const ORDINARY_NUMBERS: RangeInclusive<i128> = 0..=2;
 
 /// The maximum number of hints. An input gets only a few values, so more hints would displace the usual samples.
 const MAX_HINTS: usize = 2;
@@ -27,7 +27,7 @@ impl<'a> RuleClaims<'a> {
         &mut self,
         engine: &MigrationEngine<'_>,
         is_selected: fn(&RuleClaim<'a>) -> bool,
-    ) -> Vec<i64> {
+    ) -> Vec<i128> {
         let open: Vec<_> = self.all.iter_mut().filter(|claim| claim.wants_proof() && is_selected(claim)).collect();
         if open.is_empty() {
             return Vec::new();
@@ -77,11 +77,13 @@ fn record(claim: &mut RuleClaim<'_>, result: &Induction) {
 }
 
 /// Numbers from the counterexamples to induction, for the searches in small bounds to try as inputs.
-fn hints(results: &[Induction]) -> Vec<i64> {
+fn hints(results: &[Induction]) -> Vec<i128> {
     let mut hints = Vec::new();
     for result in results {
         if let Induction::Failed { numbers, .. } = result {
-            hints.extend(numbers.iter().filter(|number| !ORDINARY_NUMBERS.contains(*number)));
+            hints.extend(
+                numbers.iter().map(|number| i128::from(*number)).filter(|number| !ORDINARY_NUMBERS.contains(number)),
+            );
         }
     }
 

@@ -54,7 +54,7 @@ impl RuleClaims<'_> {
     }
 
     /// Searches bounds with a few rows, whose inputs include these numbers.
-    pub(super) fn search_small_bounds(&mut self, engine: &MigrationEngine<'_>, numbers: &[i64]) {
+    pub(super) fn search_small_bounds(&mut self, engine: &MigrationEngine<'_>, numbers: &[i128]) {
         let small = |rows| SearchExtent { bound: BoundChoice::Small(rows), worlds: Some(SMALL_WORLDS), numbers };
         // Each further row multiplies the orders of the instants.
         let max_rows = if engine.union.uses_time() { 2 } else { MAX_ROWS };

@@ -17,10 +17,10 @@ use super::rules::{Moment, Rule, rules};
 use super::schedule::ScheduleResults;
 use super::world::{ABSENT, Codes, CommandNumber, IdleState, LoopStep, MAX_ROWS, World};
 use super::{Controller, Loop};
-use selvedge_core::ir::LoweredSystem;
 use selvedge_engine::__private::limits::Stop;
 use selvedge_engine::__private::support::fast_map::Map;
 use selvedge_engine::Options;
+use selvedge_spec::ir::LoweredSystem;
 use std::sync::Arc;
 use std::time::Instant;
 

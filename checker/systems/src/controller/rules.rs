@@ -5,8 +5,8 @@
 //! is explored on its own, such as one workload of the container agent. A *hazard* is an unwanted behaviour that is known.
 
 use super::{CommandOf, Controller};
-use selvedge_core::sort::sort_by_key;
 use selvedge_engine::__private::rules::Kind;
+use selvedge_spec::sort::sort_by_key;
 
 /// A rule for one loop.
 pub struct Claim<C: Controller> {

@@ -8,7 +8,7 @@
 //! `Billed` is refused, because the first `Picked` waits ahead of it. One of `Picked` is not, because it may mean the
 //! first.
 
-use selvedge_core::interpret::deliveries;
+use selvedge_spec::interpret::deliveries;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Value, World, due_at};
 use selvedge_spec::ir::{Command, CommandId, EntityId, EventId, System};

@@ -66,6 +66,20 @@ fn compiled_declarations_answer_as_declared() {
     assert!(typed_calls > 100 * count, "too few commands have a typed call");
 }
 
+/// One in a few of the other declarations has such a form. This test is for long runs over them alone.
+#[test]
+#[ignore = "slow: compiles other crates"]
+fn compiled_forms_of_rust_answer_as_declared() {
+    let generator = Generator::all().without(Construct::Outside, "no code is generated for it; see `outside::random`");
+    let sets: [&[Construct]; 3] = [&[Construct::RustExpressions], &[Construct::Composites], &[Construct::ListOrder]];
+    let declarations = generator.declarations_with_each(&sets).map(Drawn::for_compiler);
+
+    let count = scaled(6);
+    let typed_calls = Programs { dependencies: DEPENDENCIES, ..programs("forms", source) }.run(declarations, count);
+    println!("compiled: {count} declarations with forms of Rust, {typed_calls} typed calls");
+    assert!(typed_calls > 0, "no command has a typed call");
+}
+
 fn source(declarations: &[Drawn]) -> String {
     let mut program =
         format!("#![allow(warnings)]\nmod driver {{\n{DRIVER}}}\nmod formats {{\n{FORMATS}}}\n{ROUND_TRIPS}");

@@ -264,7 +264,7 @@ fn values(system: &System, field: &Field) -> Option<Vec<Value>> {
 fn keys(system: &System, entity: EntityId) -> Vec<Value> {
     fn moved(key: &Value, by: i64) -> Value {
         match key {
-            Value::Int(number) => Value::Int(number + by),
+            Value::Int(number) => Value::Int(number + i128::from(by)),
             Value::Record(fields) => {
                 let mut fields = fields.to_vec();
                 let last = fields.last_mut().and_then(Option::as_mut).expect("a key has a last part");

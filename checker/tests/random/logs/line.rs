@@ -165,7 +165,7 @@ pub(super) fn plant_fault(system: &System, random: &mut Rng, lines: &mut Vec<Lin
 /// Replaces a value by a near one. Returns false if it has none.
 fn change_value(value: &mut Value) -> bool {
     *value = match &*value {
-        Value::Int(number) => Value::Int(i64::from(*number == 0)),
+        Value::Int(number) => Value::Int(i128::from(*number == 0)),
         Value::Bool(value) => Value::Bool(!value),
         Value::Variant(index) => Value::Variant(usize::from(*index == 0)),
         Value::Timestamp(_) => Value::instant(i128::from(value.millis().expect("an instant")) + 1),

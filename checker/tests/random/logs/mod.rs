@@ -114,7 +114,8 @@ fn compare(declarations: &mut dyn Iterator<Item = Drawn>) -> Counts {
                 assert!(is_undecided || is_refused != is_explainable, "planted: {options:?}\n{found:?}\n{log}{drawn}");
                 counts.planted += 1;
                 counts.unexplainable += usize::from(!is_explainable);
-                counts.planted_undecided += usize::from(is_undecided);
+                // A fault that puts the timestamps out of order is reported as that, with the advice to sort the log.
+                counts.planted_undecided += usize::from(is_undecided && lines.is_sorted_by_key(|line| line.at));
             }
         }
     }

@@ -13,7 +13,7 @@ use crate::read::reading::Reading;
 use crate::read::records::{self, MAX_TITLE_LINES};
 use crate::read::selection::LineSelection;
 use crate::read::spelling::words;
-use selvedge_core::sort::sort_by_key;
+use selvedge_spec::sort::sort_by_key;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 

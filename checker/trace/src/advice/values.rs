@@ -10,8 +10,8 @@ use super::log::Log;
 use super::names::STATE_NAMES;
 use crate::read::quoting::{for_shell, quoted_value};
 use crate::read::spelling::words;
-use selvedge_core::sort::sort_by_key;
 use selvedge_spec::ir::Entity;
+use selvedge_spec::sort::sort_by_key;
 use std::cmp::Reverse;
 
 /// The greatest number of undeclared values that a note lists.

@@ -8,10 +8,10 @@ use crate::follow::why::Deviation;
 use crate::follow::{Broken, LogFinding};
 use crate::line::RowId;
 use crate::read::flaw::Flaw;
-use selvedge_core::sort::sort_by_key;
 use selvedge_engine::__private::support::fast_map::{Map, Set};
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Entity, EntityId, System};
+use selvedge_spec::sort::sort_by_key;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The greatest number of kinds of lines that were not checked. Their words quote the log, so each may be new.

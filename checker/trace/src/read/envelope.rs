@@ -109,8 +109,11 @@ impl<'a> LineReader<'a> {
             && let Some(member) = &marks.before
         {
             let at = line.at.map(|last| LineTime { last, span: line.span });
-            let problem =
-                |words: String| Problem { flaw: words.into(), row: Some((seen.entity, seen.key.clone())), at };
+            let problem = |words: String| Problem {
+                flaw: words.into(),
+                row: Some(Box::new((seen.entity, seen.key.clone()))),
+                at,
+            };
             line.before = parse::claimed_before(self.reading, seen.entity, member).map_err(problem)?;
             if let Some(ClaimedBefore::Row(row)) = &mut line.before {
                 self.computed.round_row(seen.entity, row);

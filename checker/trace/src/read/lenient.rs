@@ -17,6 +17,7 @@ use super::passed_over::PassedOver;
 use super::reading::{Reading, stored_states, text_of};
 use super::spelling::{self, is_same_name};
 use keys::Key;
+use selvedge_spec::ir::Variant;
 use selvedge_spec::ir::{ColumnMapping, Entity, Field, Payload, SqlType, Type, TypeKind};
 use serde_json::{Map, Value as Json};
 
@@ -113,6 +114,12 @@ impl PassedOver {
             Type::String | Type::Json => {}
             Type::List(element) | Type::Set(element) => self.convert_list(reading, element, json)?,
             Type::Ref(entity) => self.convert_value(reading, reading.system.identity(*entity), json)?,
+            Type::Named(_) if let Some((element, _)) = reading.system.array(ty) => {
+                self.convert_list(reading, element, json)?;
+            }
+            Type::Named(_) if let Some(variants) = reading.system.variants(ty) => {
+                self.convert_variant(reading, &variants, json)?;
+            }
             Type::Named(id) => match &reading.system.type_def(*id).kind {
                 TypeKind::Newtype(base, _) => self.convert_value(reading, base, json)?,
                 TypeKind::Record(fields) => {
@@ -126,6 +133,25 @@ impl PassedOver {
                 }
                 TypeKind::External(_) => {}
             },
+        }
+        Ok(())
+    }
+
+    fn convert_variant(&mut self, reading: Reading, variants: &[Variant], json: &mut Json) -> Converted {
+        if let Json::String(text) = json
+            && text.starts_with('{')
+        {
+            *json = parsed(reading.system, text)?;
+        }
+        if json.is_string() {
+            self.convert_name(reading, Some(json), &variants.iter().map(|it| it.name.as_str()), &[]);
+        }
+        for variant in variants {
+            match (json.get_mut(variant.name.as_str()), variant.only_field()) {
+                (Some(data), Some(field)) => self.convert_value(reading, &field.ty, data)?,
+                (Some(data), None) => self.convert_object(reading, &variant.fields.iter(), None, data)?,
+                (None, _) => {}
+            }
         }
         Ok(())
     }

@@ -36,7 +36,12 @@ impl FieldWrite<'_> {
                 let [Step::Slot(Slot::Field(id))] = path.steps[..] else { return false };
                 computed.contains(&(Owner::Entity(self.addressed.0), id.0))
             }
-            ValueExpr::Path(_) | ValueExpr::Literal(_) | ValueExpr::Record(..) | ValueExpr::List(..) => false,
+            ValueExpr::Path(_)
+            | ValueExpr::Literal(_)
+            | ValueExpr::Retained(_)
+            | ValueExpr::Record(..)
+            | ValueExpr::List(..)
+            | ValueExpr::If(_) => false,
         }
     }
 }

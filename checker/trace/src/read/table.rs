@@ -79,6 +79,9 @@ pub(crate) fn take_record(system: &System, field: &Field, members: &mut Members)
 fn part_columns<'s>(system: &'s System, field: &'s Field, members: &Members) -> Option<Vec<(&'s Field, String)>> {
     let TypeKind::Record(parts) = system.underlying_kind(&field.ty)? else { return None };
 
+    if system.is_composite(&field.ty) {
+        return None;
+    }
     let mut names = stored_parts(system, field);
     if !has_columns(members, &names) && members.0.iter().any(|(key, _)| key.contains('.')) {
         names = parts.iter().map(|part| format!("{}.{}", field.name, part.name)).collect();

@@ -46,7 +46,7 @@ impl LogReader<'_> {
         self.search.findings.push(LogFinding::Unchecked(number, flaw));
 
         // A line without its end may have lost the end of its key.
-        let row = if is_cut { None } else { row };
+        let row = if is_cut { None } else { row.map(|row| *row) };
         let hides_all = row.is_none() || !self.setup.loses_only_its_row();
         // The count is for a warning about the lines that follow, and a cut line is the last of the file.
         self.counter.summary.lines_that_hide_all_rows += u64::from(hides_all && !is_cut);
@@ -113,6 +113,6 @@ impl LogReader<'_> {
 fn row_of(system: &System, decoded: LineRecord) -> Option<RowId> {
     match decoded {
         Ok(line) => line?.row_id(system),
-        Err(problem) => problem.row,
+        Err(problem) => problem.row.map(|row| *row),
     }
 }

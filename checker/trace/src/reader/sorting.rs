@@ -7,8 +7,8 @@
 use super::LogReader;
 use crate::follow::LogFinding;
 use crate::line::{LogLine, LogRecord, RowId, RowScope};
-use selvedge_core::sort::sort_by_key;
 use selvedge_engine::__private::progress::Watch;
+use selvedge_spec::sort::sort_by_key;
 use std::collections::BTreeSet;
 
 /// The state of `--sort`. Without that option, it stays empty.

@@ -12,9 +12,9 @@ use crate::follow::why::Why;
 use crate::follow::{Broken, LogFinding};
 use crate::read::passed_over::{MAX_NAMED, PassedOver, first_of, unknown_keys};
 use crate::read::quoting::abridged;
-use selvedge_core::sort::sort_by_key;
 use selvedge_engine::__private::support::numbers::{grouped, plural};
 use selvedge_report::checklist::{Checklist, Finding};
+use selvedge_spec::sort::sort_by_key;
 use std::fmt::Write as _;
 
 /// The greatest numbers of kinds that the text lists: of deviations, and of lines that were not checked.

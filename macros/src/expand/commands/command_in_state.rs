@@ -67,6 +67,11 @@ impl<'a> CommandInState<'a> {
         self.accepting().into_iter().filter(|outcome| !self.is_early(outcome)).collect()
     }
 
+    /// The transitions that report no error.
+    pub(crate) fn successes(&self, scope: &Scope<'_>) -> Vec<&'a Outcome> {
+        self.transitions().into_iter().filter(|outcome| scope.failure(outcome).is_none()).collect()
+    }
+
     /// True if both have the same outcomes under the same guards.
     pub(super) fn does_the_same_as(&self, other: &Self) -> bool {
         let mut pairs = self.outcomes.iter().zip(&other.outcomes);

@@ -5,12 +5,15 @@
 
 use crate::expand::expressions::addressed_row::AddressedRow;
 use crate::expand::expressions::condition::expand_condition;
+use crate::expand::expressions::condition::expand_retained;
 use crate::expand::expressions::constant::expand_constant;
 use crate::expand::expressions::number::expand_stored_number;
 use crate::expand::expressions::place::{Roots, expand_path};
 use crate::expand::scope::Scope;
+use crate::expand::types::data_enum::expand_variant;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
+use selvedge_spec::ir::Literal;
 use selvedge_spec::ir::{
     Assignment, Command, Effect, Emission, Entity, Expr, Field, ListEdit, Outcome, Path, Root, Slot, StateId, Step,
     Type, TypeKind, ValueExpr,
@@ -21,7 +24,12 @@ use std::collections::BTreeMap;
 pub(crate) fn expand_effects(command: &Command, scope: &Scope<'_>) -> TokenStream {
     let ident = scope.input_type(command);
     let expand_outcome = |outcome| OutcomeExpander::new(command, outcome, scope).expand_method(outcome);
-    let methods: Vec<_> = command.outcomes.iter().filter_map(expand_outcome).collect();
+    let methods: Vec<_> = command
+        .outcomes
+        .iter()
+        .filter_map(expand_outcome)
+        .chain(super::machine::rust_calls::expand_method(command, scope))
+        .collect();
     if methods.is_empty() {
         return TokenStream::new();
     }
@@ -46,10 +54,16 @@ pub(super) fn const_keyword(command: &Command, scope: &Scope<'_>) -> Option<Toke
             let ty = &entity.field(set.field).ty;
             scope.is_copy(ty) && *scope.system.underlying_type(ty) != Type::Timestamp
         }
-        ValueExpr::Number(_) | ValueExpr::Record(..) | ValueExpr::List(..) => false,
+        ValueExpr::Number(_)
+        | ValueExpr::Retained(_)
+        | ValueExpr::Record(..)
+        | ValueExpr::List(..)
+        | ValueExpr::If(_) => false,
     };
-    let is_constant =
-        scope.is_sealed() && scope.is_copy(&entity.key.ty) && command.outcomes[0].sets.iter().all(is_copied);
+    let is_constant = scope.is_sealed()
+        && !super::machine::rust_calls::has_calls(command, scope)
+        && scope.is_copy(&entity.key.ty)
+        && command.outcomes[0].sets.iter().all(is_copied);
     if is_constant { Some(quote!(const)) } else { None }
 }
 
@@ -81,7 +95,9 @@ fn one_or_tuple(parts: &[TokenStream]) -> TokenStream {
 fn reads_row(source: &ValueExpr) -> bool {
     match source {
         ValueExpr::Path(path) => path.root == Root::Row,
-        ValueExpr::Record(..) | ValueExpr::List(..) => source.parts().into_iter().any(reads_row),
+        ValueExpr::Retained(_) | ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::If(_) => {
+            source.parts().into_iter().any(reads_row)
+        }
         ValueExpr::Number(number) => {
             let mut reads = number.contains(|part| matches!(part, Expr::In(Root::Row, _) | Expr::Exists(Root::Row, _)));
             number.visit_paths(&mut |path| reads |= path.root == Root::Row);
@@ -193,7 +209,7 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         match source {
             ValueExpr::Path(path) => self.count_path(path),
             ValueExpr::Number(number) => number.visit_paths(&mut |path| self.count_path(path)),
-            ValueExpr::Record(..) | ValueExpr::List(..) => {
+            ValueExpr::Retained(_) | ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::If(_) => {
                 source.parts().into_iter().for_each(|part| self.count_use(part));
             }
             ValueExpr::Literal(_) | ValueExpr::Absent => {}
@@ -286,9 +302,31 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         self.expand_typed(source, &field.ty, field.optional)
     }
 
+    /// A reference to such a value. It copies no field and no input.
+    pub(crate) fn expand_reference(&mut self, source: &ValueExpr, field: &Field) -> TokenStream {
+        if let ValueExpr::Path(path) = source
+            && !field.optional
+        {
+            return expand_path(path, &self.roots, self.scope).present_ref(self.scope);
+        }
+        let value = self.expand_value(source, field);
+        quote!(&(#value))
+    }
+
     fn expand_typed(&mut self, source: &ValueExpr, ty: &Type, optional: bool) -> TokenStream {
         let value = match source {
             ValueExpr::List(list, edits) => self.expand_edits(list, edits, ty),
+            ValueExpr::Retained(retained) => {
+                self.is_last_use(&retained.kept().list);
+                self.pass_uses(retained.count());
+                expand_retained(retained.kept(), &self.roots, self.scope)
+            }
+            ValueExpr::If(choice) => {
+                self.pass_uses(choice.condition());
+                let condition = expand_condition(choice.condition(), &self.roots, self.scope);
+                let [then, otherwise] = choice.branches().map(|branch| self.expand_typed(branch, ty, optional));
+                return quote!(if #condition { #then } else { #otherwise });
+            }
             ValueExpr::Absent => return quote!(::core::option::Option::None),
             ValueExpr::Path(path) => {
                 let moved = self.is_last_use(path);
@@ -301,14 +339,27 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
             }
             ValueExpr::Literal(literal) => expand_constant(literal, self.scope),
             ValueExpr::Number(number) => {
-                number.visit_paths(&mut |path| {
-                    self.is_last_use(path);
-                });
+                self.pass_uses(number);
                 if number.is_condition() {
                     expand_condition(number, &self.roots, self.scope)
                 } else {
                     expand_stored_number(number, ty, &self.roots, self.scope)
                 }
+            }
+            ValueExpr::Record(_, parts) if let Some((item, _)) = self.scope.system.array(ty) => {
+                let items: Vec<_> = parts.iter().map(|part| self.expand_typed(part, item, false)).collect();
+                quote!([#(#items),*])
+            }
+            ValueExpr::Record(_, parts) if let Some(variants) = self.scope.system.variants(ty) => {
+                let ValueExpr::Literal(Literal::Variant(_, index)) = &parts[0] else {
+                    unreachable!("a variant is written out")
+                };
+                let variant = &variants[*index];
+                let own = variant.fields.iter().zip(&parts[variant.indices.clone()]);
+                let own: Vec<_> = own.map(|(field, part)| self.expand_value(part, field)).collect();
+                let ty = self.scope.ty(ty);
+                let value = expand_variant(variant, own, self.scope);
+                quote!(#ty::#value)
             }
             ValueExpr::Record(id, parts) => {
                 let def = self.scope.system.type_def(*id);
@@ -341,6 +392,11 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         });
         let fields: TokenStream = fields.collect();
         quote!(#ident { #fields })
+    }
+
+    /// Counts the uses in an expression, which moves nothing.
+    fn pass_uses(&mut self, expr: &Expr) {
+        expr.visit_paths(&mut |path| _ = self.is_last_use(path));
     }
 
     /// Counts a use, and returns true if it is the last one and uses the whole value.

@@ -1,5 +1,6 @@
 //! The public methods of a command: one takes its input, and one takes the fields of the input besides the key.
 
+use super::machine::rust_calls::{expand_placeholder, is_result, with_results};
 use crate::expand::scope::{Scope, docs};
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
@@ -51,7 +52,7 @@ impl Signature {
     fn with_fields(name: &str, command: &Command, scope: &Scope<'_>) -> Self {
         let mut signature = Self { method: scope.derived(name, &command.name), names: Vec::new(), types: Vec::new() };
         for (index, field) in command.inputs.iter().enumerate() {
-            if index != command.key_input {
+            if index != command.key_input && !is_result(command, index, scope) {
                 signature.names.push(parameter(field));
                 signature.types.push(scope.field_type(field));
             }
@@ -80,9 +81,16 @@ pub(super) fn expand_input(command: &Command, key: &TokenStream, scope: &Scope<'
     let fields = command.inputs.iter().enumerate().map(|(index, field)| {
         let ident = scope.ident(&field.name);
         let parameter = parameter(field);
-        if index == command.key_input { quote!(#ident: #key) } else { quote!(#ident: #parameter) }
+        if index == command.key_input {
+            quote!(#ident: #key)
+        } else if is_result(command, index, scope) {
+            let value = expand_placeholder(command, field, scope);
+            quote!(#ident: #value)
+        } else {
+            quote!(#ident: #parameter)
+        }
     });
-    quote!(#input { #(#fields),* })
+    with_results(command, quote!(#input { #(#fields),* }), scope)
 }
 
 /// The input of a command, made of the parameters and of the key of `self`.

@@ -51,7 +51,9 @@ fn read_entities(command: &Command) -> Entities {
 fn numbers(value: &ValueExpr) -> Vec<&Expr> {
     match value {
         ValueExpr::Number(number) => vec![number],
-        ValueExpr::Record(..) | ValueExpr::List(..) => value.parts().into_iter().flat_map(numbers).collect(),
+        ValueExpr::Retained(_) | ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::If(_) => {
+            value.parts().into_iter().flat_map(numbers).collect()
+        }
         ValueExpr::Literal(_) | ValueExpr::Path(_) | ValueExpr::Absent => Vec::new(),
     }
 }
@@ -65,6 +67,7 @@ fn add_entities(condition: &Expr, read: &mut Entities) {
         | Expr::Path(_)
         | Expr::Compare(..)
         | Expr::Is(..)
+        | Expr::Position(_)
         | Expr::Gone
         | Expr::Not(_)
         | Expr::All(_)

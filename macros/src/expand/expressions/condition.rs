@@ -61,7 +61,12 @@ fn expand_simplified<'a>(expr: &Expr, roots: &Roots<'a>, scope: &Scope<'a>) -> T
         Expr::Literal(_) | Expr::Exists(..) | Expr::Implies(..) => unreachable!("`simplify_guard` removes these"),
         Expr::Record(..) => unreachable!("a record is the key of a row"),
         Expr::Gone => unreachable!("only rules use `gone`"),
-        Expr::Count(_) | Expr::Sum(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => {
+        Expr::Position(_)
+        | Expr::Count(_)
+        | Expr::Sum(..)
+        | Expr::Arithmetic(..)
+        | Expr::Convert(..)
+        | Expr::Time(_) => {
             unreachable!("a number is an operand of a comparison")
         }
     }
@@ -119,8 +124,8 @@ fn expand_comparison<'a>(
         return quote!(#left #operator #right);
     }
     // A constant is compared without its newtypes, so the other operand is unwrapped as many times.
-    // Newtypes have no order, and numbers over rows are plain integers. So is a computation with a constant result.
-    let is_plain = |side: &Expr| matches!(side, Expr::Count(_) | Expr::Sum(..) | Expr::Literal(Literal::Int(_)));
+    // Newtypes have no order, and a computation with a constant result is a plain integer.
+    let is_plain = |side: &Expr| matches!(side, Expr::Literal(Literal::Int(_)));
     let is_equality = matches!(comparison, Comparison::Eq | Comparison::Ne) && !is_plain(left) && !is_plain(right);
     let depth = |side| if is_equality { newtype_depth(side) } else { wrapped_depth(side, roots, scope) };
     let depth = depth(left).max(depth(right));
@@ -138,7 +143,7 @@ struct Operand {
     /// A place of type `T`, or a variable of type `&T`.
     tokens: TokenStream,
     is_ref: bool,
-    /// The type of a path. Constants and numbers over rows need no unwrapping and have none.
+    /// The type of a path. Constants need no unwrapping and have none.
     ty: Option<Type>,
 }
 
@@ -175,9 +180,6 @@ fn with_operand<'a>(
         Expr::Literal(literal) => {
             body(Operand { tokens: expand_compared_constant(literal, &roots.root, scope), is_ref: false, ty: None })
         }
-        Expr::Count(_) | Expr::Sum(..) => {
-            body(Operand { tokens: expand_aggregate(expr, roots, scope), is_ref: false, ty: None })
-        }
         Expr::Path(path) => {
             let place = expand_path(path, roots, scope);
             let ty = Some(place.ty.clone());
@@ -188,7 +190,7 @@ fn with_operand<'a>(
             let inner = body(Operand { tokens: name.clone(), is_ref: true, ty });
             quote!(#option.is_some_and(|#name| #inner))
         }
-        _ => unreachable!("comparisons have paths, constants and numbers over rows as operands"),
+        _ => unreachable!("all other operands are computed"),
     }
 }
 
@@ -273,17 +275,47 @@ pub(super) fn expand_elements<'a>(elements: &Elements, roots: &Roots<'a>, scope:
     }
 
     let (inner, item) = roots.bind_element(ty);
-    let test = expand_closure(&item, &expand_condition(&elements.condition, &inner, scope));
+    let test = expand_condition(&elements.condition, &inner, scope);
+    let index = roots.next_index();
+    let is_enumerated = contains_ident(&test, &index);
+    let list = if is_enumerated { quote!((#list).iter().enumerate()) } else { list };
+    let closure = |body: &TokenStream| {
+        let parameter = expand_parameter(&item, body);
+        if is_enumerated {
+            let index = expand_parameter(&index, body);
+            quote!(|(#index, #parameter)| #body)
+        } else {
+            quote!(|#parameter| #body)
+        }
+    };
+    let test = closure(&test);
     match &elements.query {
         ListQuery::All => quote!(#private::elements::all(#list, #test)),
         ListQuery::Some => quote!(#private::elements::some(#list, #test)),
         ListQuery::First => quote!(#private::elements::first(#list, #test)),
         ListQuery::Count => quote!(#private::elements::sum(#list, #test, |_| 1)),
         ListQuery::Sum(path) => {
-            let value = expand_closure(&item, &expand_integer(&expand_path(path, &inner, scope), scope));
-            quote!(#private::elements::sum(#list, #test, #value))
+            let value = closure(&expand_integer(&expand_path(path, &inner, scope), scope));
+            if elements.is_item() {
+                quote!(#private::elements::item(#list, #test, #value))
+            } else {
+                quote!(#private::elements::sum(#list, #test, #value))
+            }
         }
     }
+}
+
+/// Expands the list of the elements that satisfy a condition.
+pub(crate) fn expand_retained<'a>(kept: &Elements, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
+    let private = scope.private();
+    let place = expand_path(&kept.list, roots, scope);
+    let list = place.present_ref(scope);
+    let (Type::List(ty) | Type::Set(ty)) = place.ty else { unreachable!("only lists and sets have elements") };
+    let (inner, item) = roots.bind_element(ty);
+    let test = expand_condition(&kept.condition, &inner, scope);
+    let index = expand_parameter(&roots.next_index(), &test);
+    let item = expand_parameter(&item, &test);
+    quote!(#private::elements::retained(#list, |#index, #item| #test))
 }
 
 /// The arguments for rows with a condition: all rows, and the closure that selects some.
@@ -323,7 +355,13 @@ fn expand_row_value<'a>(
 
 /// A closure over a row or an element. Its argument is `_` if the body does not use it.
 fn expand_closure(row: &Ident, body: &TokenStream) -> TokenStream {
-    if contains_ident(body, row) { quote!(|#row| #body) } else { quote!(|_| #body) }
+    let parameter = expand_parameter(row, body);
+    quote!(|#parameter| #body)
+}
+
+/// A parameter of a closure, or `_` if the body does not use it.
+fn expand_parameter(name: &Ident, body: &TokenStream) -> TokenStream {
+    if contains_ident(body, name) { quote!(#name) } else { quote!(_) }
 }
 
 /// True if the identifier occurs in the tokens.

@@ -3,6 +3,7 @@
 use crate::expand::scope::{Scope, could_be_variable};
 use proc_macro2::{Literal as Token, TokenStream};
 use quote::quote;
+use selvedge_spec::ir::TypeOrigin;
 use selvedge_spec::ir::{Literal, Type, TypeId, TypeKind};
 
 /// A constant as a value of its declared type.
@@ -11,11 +12,12 @@ pub(crate) fn expand_constant(literal: &Literal, scope: &Scope<'_>) -> TokenStre
     match literal {
         Literal::Bool(value) => quote!(#value),
         Literal::Int(value) => {
-            let token = Token::i64_unsuffixed(*value);
+            let token = Token::i128_unsuffixed(*value);
             quote!(#token)
         }
         Literal::Text(text) => quote!(#private::text(#text)),
         Literal::Timestamp(text) => quote!(#private::timestamp(#text)),
+        Literal::Variant(id, index) if matches!(scope.system.type_def(*id).origin, TypeOrigin::Tag) => quote!(#index),
         Literal::Variant(id, index) => {
             let def = scope.system.type_def(*id);
             let TypeKind::Enum(variants) = &def.kind else { unreachable!("types agree") };
@@ -41,6 +43,7 @@ pub(super) fn expand_compared_constant(literal: &Literal, root: &TokenStream, sc
     match literal {
         Literal::Newtype(_, inner) => expand_compared_constant(inner, root, scope),
         Literal::Text(text) => quote!(#text),
+        Literal::Variant(id, index) if matches!(scope.system.type_def(*id).origin, TypeOrigin::Tag) => quote!(#index),
         Literal::Variant(..) => {
             let variant = expand_constant(literal, scope);
             quote!(#root #variant)

@@ -2,15 +2,28 @@
 
 use super::condition::{expand_aggregate, expand_elements};
 use super::constant::{expand_constant, expand_unwrapping, expand_wrapping, value_type, wrapped_type};
+use super::place::index_ident;
 use super::place::{Form, Place, Roots, expand_path, record_fields};
 use crate::expand::scope::Scope;
 use proc_macro2::{Literal as Token, TokenStream};
 use quote::quote;
 use selvedge_spec::ir::{Arithmetic, Expr, IntRange, Literal, Time, Type, range, timestamps_of_max};
 
-/// Returns true if an operand is computed.
+/// Returns true if an operand is computed, also if the result is a constant that no `Int` has.
 pub(super) fn is_computed(operand: &Expr) -> bool {
-    matches!(operand, Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Elements(_) | Expr::Time(_))
+    match operand {
+        Expr::Literal(Literal::Int(number)) => !IntRange::INT.contains(*number),
+        other => matches!(
+            other,
+            Expr::Position(_)
+                | Expr::Arithmetic(..)
+                | Expr::Convert(..)
+                | Expr::Elements(_)
+                | Expr::Time(_)
+                | Expr::Count(_)
+                | Expr::Sum(..)
+        ),
+    }
 }
 
 /// Returns true for a written number, and for a computation whose result the analysis knows.
@@ -26,12 +39,17 @@ pub(crate) fn expand_number<'a>(number: &Expr, roots: &Roots<'a>, scope: &Scope<
         }
         Expr::Convert(_, inner) => expand_number(inner, roots, scope),
         Expr::Literal(literal) => {
-            let token = Token::i128_suffixed(integer(literal).expect("only integers are computed with").into());
+            let token = Token::i128_suffixed(integer(literal).expect("only integers are computed with"));
             quote!(#token)
         }
         Expr::Path(path) => widen(&expand_integer(&expand_path(path, roots, scope), scope)),
         Expr::Elements(elements) => widen(&expand_elements(elements, roots, scope)),
         Expr::Count(_) | Expr::Sum(..) => widen(&expand_aggregate(number, roots, scope)),
+        Expr::Position(depth) => {
+            let private = scope.private();
+            let index = index_ident(*depth);
+            quote!(#private::elements::position(#index))
+        }
         Expr::Time(time) => expand_time(time, roots, scope),
         _ => unreachable!("only numbers are computed with"),
     }
@@ -63,7 +81,7 @@ pub(crate) fn expand_stored_number<'a>(number: &Expr, ty: &Type, roots: &Roots<'
     let value = expand_number(number, roots, scope);
     let narrow = if number.is_instant() { quote!(time::instant) } else { quote!(integer) };
 
-    let mut stored = quote!(#private::#narrow(#value));
+    let mut stored = if is_wide(ty, scope) { value } else { quote!(#private::#narrow(#value)) };
     for operand in timestamps_of_max(number) {
         let exact = expand_timestamp(operand, roots, scope);
         stored = quote!(::core::cmp::Ord::max(#stored, #exact));
@@ -94,7 +112,8 @@ pub(super) fn expand_key<'a>(key: &Expr, ty: &'a Type, roots: &Roots<'a>, scope:
         let number = expand_number(key, roots, scope);
         let fits = expand_range_test(&widen(&quote!(*key)), ty, scope).map(|fits| quote!(.filter(|key| #fits)));
         let wrapped = wrap(quote!(key), ty, scope);
-        return (quote!(::core::primitive::i64::try_from(#number).ok() #fits .map(|key| #wrapped)), false);
+        let holder = if is_wide(ty, scope) { quote!(i128) } else { quote!(i64) };
+        return (quote!(::core::primitive::#holder::try_from(#number).ok() #fits .map(|key| #wrapped)), false);
     }
 
     let value = expand_key_part(key, ty, roots, scope);
@@ -113,7 +132,7 @@ fn expand_range_tests<'a>(part: &Expr, ty: &'a Type, roots: &Roots<'a>, scope: &
             let present = parts.filter_map(|(field, value)| Some((value.as_ref()?, &field.ty)));
             present.flat_map(|(value, ty)| expand_range_tests(value, ty, roots, scope)).collect()
         }
-        Expr::Literal(Literal::Int(_)) | Expr::Count(_) | Expr::Sum(..) => {
+        Expr::Literal(Literal::Int(_)) => {
             Vec::from_iter(expand_range_test(&expand_number(part, roots, scope), ty, scope))
         }
         _ if is_computed(part) => Vec::from_iter(expand_range_test(&expand_number(part, roots, scope), ty, scope)),
@@ -124,11 +143,11 @@ fn expand_range_tests<'a>(part: &Expr, ty: &'a Type, roots: &Roots<'a>, scope: &
 
 /// Tests if an `i128` is a value of a type; `None` unless the type is a number with a range.
 fn expand_range_test(number: &TokenStream, ty: &Type, scope: &Scope<'_>) -> Option<TokenStream> {
-    let IntRange { low, high } = range(scope.system, ty);
-    if (low, high) == (i64::MIN, i64::MAX) {
+    let range = range(scope.system, ty);
+    if range == IntRange::INT {
         return None;
     }
-    let [low, high] = [low, high].map(|end| Token::i128_suffixed(end.into()));
+    let [low, high] = [range.low, range.high].map(Token::i128_suffixed);
     Some(quote!((#low..=#high).contains(&#number)))
 }
 
@@ -155,6 +174,11 @@ fn expand_key_part<'a>(part: &Expr, ty: &'a Type, roots: &Roots<'a>, scope: &Sco
     }
 }
 
+/// Returns true for a type that is made from an `i128`.
+fn is_wide(ty: &Type, scope: &Scope<'_>) -> bool {
+    matches!(value_type(ty.clone(), scope), Type::Named(id) if scope.system.type_def(id).is_wide_integer())
+}
+
 /// Wraps an `i64` or a `Timestamp` in the newtypes of a type.
 fn wrap(value: TokenStream, ty: &Type, scope: &Scope<'_>) -> TokenStream {
     let Type::Named(id) = value_type(ty.clone(), scope) else { return value };
@@ -171,10 +195,15 @@ fn expand_operation(operator: Arithmetic, left: &TokenStream, right: &TokenStrea
         Arithmetic::Rem => quote!(::core::primitive::i128::rem_euclid(#left, #right)),
         Arithmetic::Min => quote!(::core::cmp::Ord::min(#left, #right)),
         Arithmetic::Max => quote!(::core::cmp::Ord::max(#left, #right)),
+        Arithmetic::Bits(operation, width) => {
+            let operator: TokenStream = operation.symbol().parse().expect("it is written as in Rust");
+            let mask = Token::i128_suffixed((1 << width) - 1);
+            quote!(((#left #operator #right) & #mask))
+        }
     }
 }
 
-fn integer(literal: &Literal) -> Option<i64> {
+fn integer(literal: &Literal) -> Option<i128> {
     match literal {
         Literal::Int(value) => Some(*value),
         Literal::Newtype(_, inner) => integer(inner),

@@ -4,8 +4,10 @@ use super::addressed_row::AddressedRow;
 use super::number::expand_key;
 use super::simplify_guard::simplify_operand;
 use crate::expand::scope::Scope;
+
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
+use selvedge_spec::ir::TypeOrigin;
 use selvedge_spec::ir::{Command, Entity, Expr, Field, Lookup, Path, Root, Slot, Step, Type, TypeKind};
 use selvedge_spec::storage::StoredTotal;
 
@@ -78,6 +80,11 @@ impl<'a> Roots<'a> {
         (inner, bound_ident(self.bound.len()))
     }
 
+    /// The name of the index of the element that [`Self::bind_element`] binds.
+    pub(super) fn next_index(&self) -> Ident {
+        index_ident(self.elements.len())
+    }
+
     /// The roots inside a closure that takes an element of a list, and the name of its argument.
     pub(super) fn bind_element(&self, ty: &'a Type) -> (Self, Ident) {
         let mut inner = self.clone();
@@ -117,11 +124,26 @@ impl<'a> Place<'a> {
         Self { tokens: quote!(#base.#ident), ty: &field.ty, form }
     }
 
-    /// A field of the record at this place.
-    pub(crate) fn step(&self, field: &'a Field, scope: &Scope<'_>) -> Self {
-        match self.form {
-            Form::Plain => Self::field(&self.tokens, field, scope),
-            Form::Optional | Form::OptionalRef => Self::field_of_option(&self.as_option_ref(), field, scope),
+    /// The field with an index of the record at this place.
+    pub(crate) fn step(&self, index: usize, scope: &Scope<'a>) -> Self {
+        let field = &record_fields(self.ty, scope)[index];
+        let tokens = &self.tokens;
+        let option = self.as_option_ref();
+        let reader = reader_ident(index);
+        let place = |tokens, form| Self { tokens, ty: &field.ty, form };
+        match (scope.system.origin(self.ty), self.form) {
+            (Some(TypeOrigin::Array), Form::Plain) => place(quote!(#tokens[#index]), Form::Plain),
+            (Some(TypeOrigin::Array), _) => place(quote!(#option.map(|inner| &inner[#index])), Form::OptionalRef),
+            (Some(TypeOrigin::Enum(_)), Form::Plain) if index == 0 => place(quote!((*#tokens.#reader())), Form::Plain),
+            (Some(TypeOrigin::Enum(_)), Form::Plain) => place(quote!(#tokens.#reader()), Form::OptionalRef),
+            (Some(TypeOrigin::Enum(_)), _) if index == 0 => {
+                place(quote!(#option.map(|inner| inner.#reader())), Form::OptionalRef)
+            }
+            (Some(TypeOrigin::Enum(_)), _) => {
+                place(quote!(#option.and_then(|inner| inner.#reader())), Form::OptionalRef)
+            }
+            (_, Form::Plain) => Self::field(tokens, field, scope),
+            (_, Form::Optional | Form::OptionalRef) => Self::field_of_option(&option, field, scope),
         }
     }
 
@@ -147,7 +169,7 @@ impl<'a> Place<'a> {
     }
 
     /// The value as `&T`. The declaration proves it present.
-    pub(super) fn present_ref(&self, scope: &Scope<'_>) -> TokenStream {
+    pub(crate) fn present_ref(&self, scope: &Scope<'_>) -> TokenStream {
         let tokens = &self.tokens;
         let private = scope.private();
         let option = self.as_option_ref();
@@ -194,8 +216,7 @@ pub(crate) fn expand_path<'a>(path: &Path, roots: &Roots<'a>, scope: &Scope<'a>)
     let start = expand_first_step(&path.root, *first, roots, scope);
     steps.fold(start, |place, step| {
         let Step::Field(index) = step else { unreachable!("only the first step leaves the root") };
-        let field = &record_fields(place.ty, scope)[*index];
-        place.step(field, scope)
+        place.step(*index, scope)
     })
 }
 
@@ -283,4 +304,15 @@ pub(super) fn record_fields<'a>(ty: &'a Type, scope: &Scope<'a>) -> &'a [Field] 
         unreachable!("only records have fields")
     };
     fields
+}
+
+/// The variable for the index of the element that a closure at some depth takes.
+pub(super) fn index_ident(depth: usize) -> Ident {
+    format_ident!("index{depth}")
+}
+
+/// The method that returns a field of the record of an enum with data. That is the index of the variant for the first, and an
+/// `Option<&T>` for the others.
+pub(crate) fn reader_ident(index: usize) -> Ident {
+    format_ident!("__field{index}")
 }

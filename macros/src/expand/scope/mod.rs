@@ -21,6 +21,8 @@ use ordered_types::ordered_types;
 use proc_macro2::{Ident, Span, TokenStream, TokenTree};
 use quote::{ToTokens, quote, quote_spanned};
 use selvedge_spec::Spans;
+use selvedge_spec::ir::Payload;
+use selvedge_spec::ir::TypeOrigin;
 use selvedge_spec::ir::{Command, Entity, Field, Name, Outcome, SpanId, System, Type, TypeId, TypeKind};
 use selvedge_spec::spelling::{pascal, snake};
 use std::collections::BTreeSet;
@@ -104,6 +106,11 @@ impl<'a> Scope<'a> {
         self.spans.span(at)
     }
 
+    /// The error with which a transition changes the machine.
+    pub(crate) fn failure(&self, outcome: &Outcome) -> Option<&'a Payload> {
+        self.system.machine()?.failure(outcome).map(|error| &self.system.errors[error.0])
+    }
+
     /// The variant of `Outcome`, such as `RecordCheckRunning`.
     pub(crate) fn outcome_variant(&self, command: &Command, outcome: &Outcome) -> Ident {
         self.derived(&format!("{}{}", command.name, pascal(&outcome.name.text)), &outcome.name)
@@ -128,6 +135,17 @@ impl<'a> Scope<'a> {
                 quote!(#private::BTreeSet<#item>)
             }
             Type::Ref(entity) => self.ty(self.system.identity(*entity)),
+            Type::Named(_) if let Some((item, length)) = self.system.array(ty) => {
+                let item = self.ty(item);
+                quote!([#item; #length])
+            }
+            // The elements of such an array have an error.
+            Type::Named(_) if matches!(self.system.origin(ty), Some(TypeOrigin::Array)) => {
+                quote!([::core::primitive::bool; 0])
+            }
+            Type::Named(_) if matches!(self.system.origin(ty), Some(TypeOrigin::Tag)) => {
+                quote!(::core::primitive::usize)
+            }
             Type::Named(id) if self.system.type_def(*id).is_built_in() => quote!(#krate::Duration),
             Type::Named(id) if self.is_rust_integer(*id) => {
                 let ident = self.ident(&self.system.type_def(*id).name);
@@ -155,6 +173,9 @@ impl<'a> Scope<'a> {
             Type::Named(id) => match &self.system.type_def(*id).kind {
                 TypeKind::Enum(_) => true,
                 TypeKind::Newtype(base, _) => self.is_copy(base),
+                TypeKind::Record(fields) if self.system.is_composite(ty) => {
+                    fields.iter().all(|field| self.is_copy(&field.ty))
+                }
                 TypeKind::Record(_) | TypeKind::External(_) => false,
             },
         }

@@ -89,11 +89,11 @@ impl Requirements {
         path: &str,
         facts: &[(StateId, &'a Fact)],
         field: &'a Field,
-        record: Option<&Place<'a>>,
+        record: Option<(&Place<'a>, usize)>,
         scope: &Scope<'a>,
     ) {
         let place = match record {
-            Some(record) => record.step(field, scope),
+            Some((record, index)) => record.step(index, scope),
             None => Place::field(&quote!(self), field, scope),
         };
         let tokens = &place.tokens;
@@ -103,7 +103,7 @@ impl Requirements {
             let with =
                 |presence| facts.iter().filter(move |(_, fact)| fact.presence == presence).map(|(state, _)| *state);
             self.add(with(Presence::Absent).collect(), path, "must be absent", || quote!(#tokens.is_none()));
-            let optional_record = record.filter(|record| record.form != Form::Plain);
+            let optional_record = record.map(|(record, _)| record).filter(|record| record.form != Form::Plain);
             let exempt = optional_record.map(|Place { tokens, .. }| quote!(#tokens.is_none() ||));
             self.add(with(Presence::Present).collect(), path, "must be present", || quote!(#exempt #tokens.is_some()));
             facts.retain(|(_, fact)| fact.presence != Presence::Absent);
@@ -128,7 +128,7 @@ impl Requirements {
             };
             let facts: Vec<_> = facts.iter().filter_map(inside).collect();
             if !facts.is_empty() {
-                self.add_field(&format!("{path}.{}", inner.wire), &facts, inner, Some(&place), scope);
+                self.add_field(&format!("{path}.{}", inner.wire), &facts, inner, Some((&place, index)), scope);
             }
         }
     }
@@ -168,13 +168,13 @@ fn expand_known_value(known: &Known, ty: &Type, scope: &Scope<'_>) -> Option<(St
 }
 
 fn expand_int_set(set: &IntSet) -> Option<(String, TokenStream)> {
-    let full = [(i64::MIN, i64::MAX)];
+    let full = [(IntSet::LOW, IntSet::HIGH)];
     if set.ranges.is_empty() || set.ranges == full {
         return None;
     }
     let patterns = set.ranges.iter().map(|(low, high)| {
-        let from = Literal::i64_unsuffixed(*low);
-        let to = Literal::i64_unsuffixed(*high);
+        let from = Literal::i128_unsuffixed(*low);
+        let to = Literal::i128_unsuffixed(*high);
         // Both ends are always written, because `matches!` accepts no pattern that begins with `..=`.
         if low == high { quote!(#from) } else { quote!(#from..=#to) }
     });
@@ -182,15 +182,15 @@ fn expand_int_set(set: &IntSet) -> Option<(String, TokenStream)> {
 }
 
 fn describe_int_set(set: &IntSet) -> String {
-    if let [(i64::MIN, below), (above, i64::MAX)] = set.ranges[..]
+    if let [(IntSet::LOW, below), (above, IntSet::HIGH)] = set.ranges[..]
         && below.checked_add(2) == Some(above)
     {
         return format!("other than {}", below + 1);
     }
     let ranges = set.ranges.iter().map(|(low, high)| match (*low, *high) {
         (low, high) if low == high => low.to_string(),
-        (i64::MIN, high) => format!("at most {high}"),
-        (low, i64::MAX) => format!("at least {low}"),
+        (IntSet::LOW, high) => format!("at most {high}"),
+        (low, IntSet::HIGH) => format!("at least {low}"),
         (low, high) => format!("{low} to {high}"),
     });
     ranges.collect::<Vec<_>>().join(" or ")

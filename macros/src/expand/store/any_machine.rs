@@ -8,7 +8,8 @@ use crate::expand::commands::machine::results::{
 };
 use crate::expand::commands::signatures::{Signature, expand_own_input};
 use crate::expand::scope::{Scope, docs};
-use crate::expand::types::narrowed::has_range_test;
+use selvedge_spec::ir::Outcome;
+
 use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::ir::{Command, CommandId, Due, StateId};
@@ -20,18 +21,14 @@ pub(super) fn expand_transition(id: CommandId, scope: &Scope<'_>) -> TokenStream
     let states: Vec<_> = states.map(|state| CommandInState::new(scope, id, Some(state))).collect();
     let state_match = expand_state_match(&states, scope, |command, state| expand_arm(command, state, scope));
 
-    let mut range_test = TokenStream::new();
-    if has_range_test(command, scope) {
-        let refusal = expand_return(expand_refusal(command, scope));
-        range_test = quote!(if !input.__fits() { #refusal; });
-    }
-
     let Signature { method, names, types } = Signature::of_transition(command, scope);
     let visibility = scope.transition_visibility(&[command]);
     let input = expand_own_input(command, scope);
     let output = output_type(scope);
     let error = error_type(scope);
-    let errors = "# Errors\nIf no such transition applies, or it rejects the call. Nothing changes then.";
+    let may_change = command.outcomes.iter().any(|outcome| scope.failure(outcome).is_some());
+    let then = if may_change { "A transition that rejects can change the machine." } else { "Nothing changes then." };
+    let errors = format!("# Errors\nIf no such transition applies, or it rejects the call. {then}");
     let docs =
         docs(&command.docs, &format!("Takes the transition `{}` in place.\n\n{errors}", command.written.as_str()));
     quote! {
@@ -42,7 +39,6 @@ pub(super) fn expand_transition(id: CommandId, scope: &Scope<'_>) -> TokenStream
             let input = #input;
             let row = &mut **self.__holder_mut();
             let state = row.state;
-            #range_test
             let output = #state_match;
             self.__rewrap();
             ::core::result::Result::Ok(output)
@@ -73,7 +69,13 @@ fn expand_arm<'a>(command: &CommandInState<'a>, state: StateId, scope: &Scope<'a
     let typed_row = scope.ident(&command.entity.name);
     let state_type = scope.state_type(command.entity, state);
     let machine = quote!(#typed_row::<#state_type, _>::of(#private::KeyChecked(row)));
-    expand_call(command, &machine, &|outcome| expand_output(Some(outcome), scope), &expand_return, scope)
+    let reject = |outcome: &Outcome, error| {
+        if scope.failure(outcome).is_none() {
+            return expand_return(error);
+        }
+        quote!({ self.__rewrap(); return ::core::result::Result::Err(#error) })
+    };
+    expand_call(command, &machine, &|outcome| expand_output(Some(outcome), scope), &reject, scope)
 }
 
 /// `next_deadline` and `handle_timeout`, for a machine with timers.

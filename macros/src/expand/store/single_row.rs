@@ -10,7 +10,7 @@ use super::state_match::{execute_method, expand_state_match};
 use crate::expand::commands::command_in_state::{CommandInState, reported_error};
 use crate::expand::commands::replies::{event_member, expand_accepted, row_member};
 use crate::expand::scope::{AddedNames, Now, Scope};
-use crate::expand::types::narrowed::has_range_test;
+
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
 use selvedge_spec::ir::{Command, CommandId, Effect, Outcome, StateId};
@@ -38,8 +38,7 @@ pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Sc
         }
     });
     let Now { parameter, argument, allow_unused } = scope.now(command.reads_clock());
-    let range_test = expand_range_test(id, scope);
-    let first_test = if scope.is_constructor(command) { range_test.as_ref() } else { None };
+
     let (on_row, function) = if takes_row {
         (state_match, None)
     } else {
@@ -48,7 +47,7 @@ pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Sc
             #allow_unused
             #[inline(always)]
             #[allow(clippy::needless_pass_by_value, clippy::inline_always)]
-            fn #name(row: &mut #row, input: #input #parameter) -> #reply { #range_test #state_match }
+            fn #name(row: &mut #row, input: #input #parameter) -> #reply {  #state_match }
         };
         (quote!(Self::#name(row, input #argument)), Some(function))
     };
@@ -57,23 +56,11 @@ pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Sc
         #[inline]
         #[allow(clippy::needless_pass_by_value)]
         fn #method(&mut self, input: #input #parameter) -> #reply {
-            #first_test
             let ::core::option::Option::Some(#pattern) = self.#rows.#lookup(&input.#key) else { #absent };
             #on_row
         }
         #function
     }
-}
-
-/// Returns the last outcome of a machine, `refused`, for a `u64` or `usize` beyond its range.
-fn expand_range_test(id: CommandId, scope: &Scope<'_>) -> Option<TokenStream> {
-    if !has_range_test(scope.system.command(id), scope) {
-        return None;
-    }
-    let command = CommandInState::new(scope, id, None);
-    let refused = command.command.outcomes.last()?;
-    let reply = expand_rejected_reply(refused, &command.expand_answer(refused, &quote!(), scope), &command, scope);
-    Some(quote!(if !input.__fits() { return #reply; }))
 }
 
 pub(super) fn may_delete(command: &Command) -> bool {

@@ -1,7 +1,8 @@
 //! Data types: declared types, the inputs of commands, events and errors.
 
 pub(crate) mod actors;
-pub(crate) mod narrowed;
+
+pub(crate) mod data_enum;
 pub(crate) mod payloads;
 mod ranged_int;
 pub(crate) mod rust_type;
@@ -12,6 +13,7 @@ pub(crate) mod wire_form;
 use crate::expand::scope::{Docs, Scope, docs, docs_or, order_derives};
 use proc_macro2::{Ident, Literal, TokenStream};
 use quote::{ToTokens, quote};
+use selvedge_spec::ir::TypeOrigin;
 use selvedge_spec::ir::{Field, IntRange, Limit, Name, Type, TypeDef, TypeId, TypeKind};
 use struct_field::StructField;
 use tuple_struct::{FieldAccess, expand_tuple_struct};
@@ -25,6 +27,8 @@ pub(crate) fn expand_types(scope: &Scope<'_>) -> TokenStream {
 fn expand_type(id: TypeId, def: &TypeDef, scope: &Scope<'_>) -> TokenStream {
     match &def.kind {
         _ if def.is_built_in() || def.states_of.is_some() || scope.is_rust_integer(id) => TokenStream::new(),
+        _ if matches!(def.origin, TypeOrigin::Array | TypeOrigin::Tag) => TokenStream::new(),
+        _ if matches!(def.origin, TypeOrigin::Enum(_)) => data_enum::expand_data_enum(id, def, scope),
         _ if let Some(rust) = &def.rust => rust_type::expand_wrapper(def, rust, scope),
         TypeKind::Newtype(_, Limit::Length(length)) => expand_limited_text(id, def, *length, scope),
         TypeKind::Newtype(_, Limit::Duration(range)) => ranged_int::expand_ranged_duration(def, *range, scope),
@@ -70,7 +74,7 @@ fn expand_limited_text(id: TypeId, def: &TypeDef, length: IntRange, scope: &Scop
     let derives = scope.derives();
     let order = scope.is_ordered(id).then(order_derives);
     let display = expand_newtype_display(&ident);
-    let [low, high] = [length.low, length.high].map(Literal::i64_unsuffixed);
+    let [low, high] = [length.low, length.high].map(Literal::i128_unsuffixed);
     let item = expand_tuple_struct(&quote!(#docs #[derive(#derives, #order)]), &ident, FieldAccess::Expansion, &ty);
     let form = wire_form::expand_methods_and_form(&quote!(limited_text), &ident, &quote!((#ty), #low, #high), scope);
 

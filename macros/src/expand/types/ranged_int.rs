@@ -33,7 +33,7 @@ pub(super) fn expand_ranged_duration(def: &TypeDef, range: IntRange, scope: &Sco
     let docs = docs(&def.docs, &format!("A duration from {} to {}.", duration(range.low), duration(range.high)));
     let derives = scope.derives();
     let order = order_derives();
-    let [low, high] = [range.low, range.high].map(Literal::i64_unsuffixed);
+    let [low, high] = [range.low, range.high].map(Literal::i128_unsuffixed);
     let form = expand_methods_and_form(&quote!(ranged_duration), &ident, &quote!(, #low, #high), scope);
     let attributes = quote!(#docs #[derive(#derives, ::core::marker::Copy, #order)]);
     let item = expand_tuple_struct(&attributes, &ident, FieldAccess::Expansion, &quote!(::core::primitive::i64));
@@ -47,8 +47,8 @@ pub(super) fn expand_ranged_duration(def: &TypeDef, range: IntRange, scope: &Sco
 fn expand_methods(def: &TypeDef, range: IntRange, scope: &Scope<'_>) -> TokenStream {
     let krate = scope.krate();
     let name = &def.name.text;
-    let low = Literal::i64_unsuffixed(range.low);
-    let high = Literal::i64_unsuffixed(range.high);
+    let low = Literal::i128_unsuffixed(range.low);
+    let high = Literal::i128_unsuffixed(range.high);
     quote! {
         /// The smallest value.
         pub const MIN: Self = Self(#low);

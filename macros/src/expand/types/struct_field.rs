@@ -3,6 +3,7 @@
 use crate::expand::scope::{Docs, Scope, docs, docs_or};
 use proc_macro2::{Ident, Span, TokenStream};
 use quote::quote;
+use selvedge_spec::ir::Type;
 use selvedge_spec::ir::{Entity, Field};
 
 /// A field of a generated struct: its names in Rust and on the wire, its type and its documentation.
@@ -12,6 +13,8 @@ pub(crate) struct StructField {
     pub(crate) ty: TokenStream,
     /// The type of the value, if it is present.
     pub(super) value_type: TokenStream,
+    /// The encoding of that value, if it contains an array.
+    pub(super) encoding: Option<TokenStream>,
     pub(crate) optional: bool,
     pub(crate) wire: String,
     pub(crate) docs: Docs,
@@ -20,11 +23,17 @@ pub(crate) struct StructField {
 impl StructField {
     /// The field for a declared field.
     pub(crate) fn new(field: &Field, scope: &Scope<'_>) -> Self {
+        Self::named(scope.ident(&field.name), field, scope)
+    }
+
+    /// The same with another name in Rust.
+    pub(super) fn named(ident: Ident, field: &Field, scope: &Scope<'_>) -> Self {
         let absent = if field.optional { "; may be absent" } else { "" };
         Self {
-            ident: scope.ident(&field.name),
+            ident,
             ty: scope.field_type(field),
             value_type: scope.ty(&field.ty),
+            encoding: encoding(&field.ty, scope),
             optional: field.optional,
             wire: field.wire.clone(),
             docs: docs_or(&field.docs, &format!("`{}` on the wire{absent}.", field.wire)),
@@ -43,6 +52,7 @@ impl StructField {
             ident: Ident::new("state", Span::call_site()),
             ty: quote!(#ty),
             value_type: quote!(#ty),
+            encoding: None,
             optional: false,
             wire: "state".to_owned(),
             docs: docs("", "The state of the row."),
@@ -67,4 +77,15 @@ impl StructField {
         wire.clone_into(&mut self.wire);
         self
     }
+}
+
+/// Returns the encoding of an array, or of a list with arrays.
+pub(super) fn encoding(ty: &Type, scope: &Scope<'_>) -> Option<TokenStream> {
+    let private = scope.private();
+    let inner = match (ty, scope.system.array(ty)) {
+        (_, Some((item, _))) => encoding(item, scope).unwrap_or_else(|| quote!(#private::AsItself)),
+        (Type::List(item), _) => encoding(item, scope)?,
+        _ => return None,
+    };
+    Some(quote!(#private::AsList<#inner>))
 }

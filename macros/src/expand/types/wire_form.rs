@@ -35,7 +35,10 @@ fn expand_checked_record_form(
     let idents = fields.iter().map(|field| &field.ident);
     let keys = fields.iter().map(|field| &field.wire);
     let methods = fields.iter().map(StructField::wire_method);
-    let types = fields.iter().map(|field| &field.value_type);
+    let types = fields.iter().map(|StructField { value_type, encoding, .. }| {
+        let encoding = encoding.iter();
+        quote!(#value_type #(as #encoding)*)
+    });
     quote! {
         #private::record! {
             #ident #check { #(#methods #idents #keys #types,)* }
@@ -89,6 +92,6 @@ pub(super) fn expand_methods_and_form(
 }
 
 /// `impl Eq`, which otherwise comes with the wire form.
-fn eq_only(ty: &Ident) -> TokenStream {
+pub(super) fn eq_only(ty: &Ident) -> TokenStream {
     expand_eq(&quote!(), &quote!(#ty))
 }

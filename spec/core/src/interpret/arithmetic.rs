@@ -1,10 +1,10 @@
 //! Arithmetic on computed numbers.
 
 use super::{EvalError, Scope, Value, time};
-use crate::ir::{Arithmetic, Expr, Time, timestamps_of_max};
+use crate::ir::{Arithmetic, BitOperation, Expr, Time, timestamps_of_max};
 
 /// Evaluates a number. `read` returns the value of its parts: paths, constants, counts, sums and `now`.
-pub(super) fn evaluate<E>(number: &Expr, read: &impl Fn(&Expr) -> Result<i64, E>) -> Result<i128, E> {
+pub(super) fn evaluate<E>(number: &Expr, read: &impl Fn(&Expr) -> Result<i128, E>) -> Result<i128, E> {
     match number {
         Expr::Time(instant) => {
             time::evaluate(instant, &|operand| evaluate(operand, read), &|| read(&Expr::Time(Time::Now)))
@@ -12,7 +12,7 @@ pub(super) fn evaluate<E>(number: &Expr, read: &impl Fn(&Expr) -> Result<i64, E>
         }
         Expr::Arithmetic(operator, left, right) => Ok(apply(*operator, evaluate(left, read)?, evaluate(right, read)?)),
         Expr::Convert(_, inner) => evaluate(inner, read),
-        part => read(part).map(i128::from),
+        part => read(part),
     }
 }
 
@@ -33,6 +33,14 @@ fn apply(operator: Arithmetic, left: i128, right: i128) -> i128 {
         Arithmetic::Rem => left.rem_euclid(right),
         Arithmetic::Min => left.min(right),
         Arithmetic::Max => left.max(right),
+        Arithmetic::Bits(operation, width) => {
+            let [left, right] = [left, right].map(|operand| operand.rem_euclid(1 << width));
+            match operation {
+                BitOperation::And => left & right,
+                BitOperation::Or => left | right,
+                BitOperation::Xor => left ^ right,
+            }
+        }
     }
 }
 
@@ -55,7 +63,7 @@ impl Scope<'_> {
         match key {
             Expr::Literal(literal) => Ok(Some(Value::from(literal))),
             Expr::Record(..) => Ok(Some(self.operand(key)?.into_owned())),
-            number => Ok(i64::try_from(self.exact(number)?).ok().map(Value::Int)),
+            number => Ok(Value::integer(self.exact(number)?)),
         }
     }
 
@@ -69,7 +77,6 @@ impl Scope<'_> {
             }
             return Ok(instant);
         }
-        let fits = i64::try_from(value).map(Value::Int);
-        fits.map_err(|_| EvalError::new(format!("{value} does not fit into 64 bits")))
+        Value::integer(value).ok_or_else(|| EvalError::new(format!("{value} does not fit into 64 bits")))
     }
 }

@@ -220,6 +220,7 @@ impl Emitted<'_> {
     fn known(&self, source: &ValueExpr) -> Inferred {
         match source {
             ValueExpr::Literal(literal) => Ok(Some(Value::from(literal))),
+            ValueExpr::Retained(_) => Err(NotInferable),
             ValueExpr::Absent => Ok(None),
             ValueExpr::Record(_, fields) => {
                 let fields: Result<Vec<_>, NotInferable> = fields.iter().map(|field| self.known(field)).collect();
@@ -229,6 +230,7 @@ impl Emitted<'_> {
                 self.before.map(|row| Some(row.key.clone())).ok_or(NotInferable)
             }
             ValueExpr::Path(path) => self.stored(path),
+            ValueExpr::If(choice) => self.known(choice.branch(holds(choice.condition(), &|path| self.known(path))?)),
             ValueExpr::Number(number) => compute(number, &|path| self.known(path)),
             ValueExpr::List(list, edits) => edited(list, edits, &|part| self.known(part)),
         }
@@ -262,6 +264,9 @@ impl Emitted<'_> {
                 Ok(Some(Value::Record(fields?.into())))
             }
             ValueExpr::Path(path) if path.steps.len() > 1 => self.within(path),
+            ValueExpr::If(choice) => {
+                self.carried(choice.branch(holds(choice.condition(), &|path| self.carried(path))?))
+            }
             ValueExpr::Number(number) => compute(number, &|path| self.carried(path)),
             ValueExpr::List(list, edits) => edited(list, edits, &|part| self.carried(part)),
             _ => Err(NotInferable),
@@ -288,6 +293,24 @@ impl Emitted<'_> {
     }
 }
 
+/// Evaluates a condition from the values of its paths.
+fn holds(condition: &Expr, read: &dyn Fn(&ValueExpr) -> Inferred) -> Result<bool, NotInferable> {
+    let operand = |operand: &Expr| match operand {
+        Expr::Literal(literal) => Ok(Some(Value::from(literal))),
+        Expr::Path(path) => read(&ValueExpr::Path(path.clone())),
+        number => compute(number, read),
+    };
+    match condition {
+        Expr::Not(inner) => Ok(!holds(inner, read)?),
+        Expr::All(parts) => parts.iter().try_fold(true, |all, part| Ok(all && holds(part, read)?)),
+        Expr::Any(parts) => parts.iter().try_fold(false, |any, part| Ok(any || holds(part, read)?)),
+        Expr::Implies(premise, conclusion) => Ok(!holds(premise, read)? || holds(conclusion, read)?),
+        Expr::Is(path, some) => Ok(read(&ValueExpr::Path(path.clone()))?.is_some() == *some),
+        Expr::Compare(comparison, left, right) => Ok(comparison.holds(operand(left)?.cmp(&operand(right)?))),
+        flag => Ok(operand(flag)? == Some(Value::Bool(true))),
+    }
+}
+
 /// Computes a number from the values of its paths.
 fn compute(number: &Expr, read: &dyn Fn(&ValueExpr) -> Inferred) -> Inferred {
     if matches!(number, Expr::Time(Time::Instant(inner)) if **inner == Expr::Time(Time::Now)) {
@@ -302,7 +325,7 @@ fn compute(number: &Expr, read: &dyn Fn(&ValueExpr) -> Inferred) -> Inferred {
         }
         Expr::Elements(all) if **all == Elements::length(all.list.clone()) => {
             match read(&ValueExpr::Path(all.list.clone()))?.and_then(|list| list.elements()) {
-                Some(items) => i64::try_from(items.len()).map_err(|_| NotInferable),
+                Some(items) => Ok(items.len() as i128),
                 _ => Err(NotInferable),
             }
         }
@@ -319,7 +342,7 @@ fn compute(number: &Expr, read: &dyn Fn(&ValueExpr) -> Inferred) -> Inferred {
         }
         return Ok(Some(instant));
     }
-    i64::try_from(computed).map(|value| Some(Value::Int(value))).map_err(|_| NotInferable)
+    Value::integer(computed).map(Some).ok_or(NotInferable)
 }
 
 /// Computes a list from the values of its parts.
@@ -328,8 +351,8 @@ fn edited(list: &ValueExpr, edits: &[(ListEdit, ValueExpr)], read: &dyn Fn(&Valu
     Ok(read(list)?.ok_or(NotInferable)?.edited(edits.collect::<Result<Vec<_>, NotInferable>>()?))
 }
 
-fn integer(value: Option<&Value>) -> Result<i64, NotInferable> {
-    value.and_then(Value::millis).ok_or(NotInferable)
+fn integer(value: Option<&Value>) -> Result<i128, NotInferable> {
+    value.and_then(Value::number).ok_or(NotInferable)
 }
 
 /// Follows a path. An absent record has no fields.

@@ -1,7 +1,7 @@
 //! Operations on lists and sets. A set is a list in ascending order.
 
 use super::{EvalError, Scope, Value};
-use crate::ir::{Elements, ListEdit, ListQuery};
+use crate::ir::{Elements, IntRange, ListEdit, ListQuery};
 use std::sync::Arc;
 
 impl Value {
@@ -40,6 +40,21 @@ impl Value {
 }
 
 impl Scope<'_> {
+    /// Returns the list of the elements that satisfy a condition.
+    pub(super) fn retained(&self, kept: &Elements) -> Result<Value, EvalError> {
+        let items = self
+            .present(&kept.list)?
+            .elements()
+            .ok_or_else(|| EvalError::new("a value that is no list has no elements"))?;
+        let mut retained = Vec::new();
+        for (index, item) in items.iter().enumerate() {
+            if self.clone().with_element(index, item).holds(&kept.condition)? {
+                retained.push(item.clone());
+            }
+        }
+        Ok(Value::List(retained.into()))
+    }
+
     /// Evaluates a condition or a number over the elements of a list.
     pub(super) fn over_elements(&self, elements: &Elements) -> Result<Value, EvalError> {
         let list = self.present(&elements.list)?;
@@ -47,23 +62,23 @@ impl Scope<'_> {
             return Err(EvalError::new("a value that is no list has no elements"));
         };
         let mut sum: i128 = 0;
-        let mut inner = self.clone().with_element(&list);
-        for item in items.iter() {
-            inner.replace_element(item);
+        let mut inner = self.clone().with_element(0, &list);
+        for (index, item) in items.iter().enumerate() {
+            inner.replace_element(index, item);
             match (&elements.query, inner.holds(&elements.condition)?) {
                 (ListQuery::All, holds @ false) | (ListQuery::Some, holds @ true) | (ListQuery::First, holds) => {
                     return Ok(Value::Bool(holds));
                 }
                 (ListQuery::Count, true) => sum += 1,
                 (ListQuery::Sum(summand), true) => match *inner.present(summand)? {
-                    Value::Int(number) => sum += i128::from(number),
+                    Value::Int(number) => sum += number,
                     _ => return Err(EvalError::new("a summand is no number")),
                 },
                 _ => {}
             }
         }
         Ok(if elements.is_number() {
-            Value::Int(i64::try_from(sum).unwrap_or(if sum < 0 { i64::MIN } else { i64::MAX }))
+            Value::Int(if elements.is_item() { sum } else { IntRange::INT.nearest(sum) })
         } else {
             Value::Bool(elements.query == ListQuery::All)
         })

@@ -41,7 +41,7 @@ pub fn misses_answer(command: &Command, world: &World, input: &Input) -> bool {
 #[must_use]
 pub fn has_uncounted_copies(inbox: &Inbox, world: &World, input: Option<&Input>) -> bool {
     let Some(queue) = &inbox.queue else { return false };
-    let room = i64::try_from(world.rows(inbox.slots).len()).unwrap_or(i64::MAX);
+    let room = world.rows(inbox.slots).len() as i128;
     let is_uncounted = |slot: &Row| matches!(slot.fields[queue.copies], Some(Value::Int(copies)) if copies > room);
 
     match input {

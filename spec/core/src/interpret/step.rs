@@ -118,6 +118,7 @@ pub fn step_by_at(
 ) -> Result<StepResult, EvalError> {
     let command = system.command(id);
     admitted(system, command, input).map_err(|error| error.at(|| command.name.text.clone()))?;
+    let input = &*super::variants::canonical_input(system, command, input);
     let key = addressed(command, input)?;
     let scope = Scope::guard(system, world, command, input, world.row(command.entity, key)).with_clock(now);
     let outcome = outcome.map_or_else(|| first_match(command, &scope), Ok)?;

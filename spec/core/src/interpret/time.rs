@@ -15,12 +15,18 @@ impl Value {
         Self::Timestamp(timestamp(millis))
     }
 
+    /// An integer, or the [milliseconds](Self::millis) of a `Timestamp`.
+    #[must_use]
+    pub fn number(&self) -> Option<i128> {
+        if let Self::Int(number) = self { Some(*number) } else { self.millis().map(i128::from) }
+    }
+
     /// The milliseconds of a `Timestamp`, rounded up, or those of a duration.
     #[must_use]
     pub fn millis(&self) -> Option<i64> {
         match self {
             Self::Timestamp(instant) => Some(nearest(-(-instant.as_nanosecond()).div_euclid(1_000_000))),
-            Self::Int(millis) => Some(*millis),
+            Self::Int(millis) => i64::try_from(*millis).ok(),
             _ => None,
         }
     }
@@ -53,16 +59,16 @@ pub fn due_at(system: &System, command: CommandId, row: &Row) -> Result<Option<i
 pub(super) fn evaluate<E>(
     time: &Time,
     number: &dyn Fn(&Expr) -> Result<i128, E>,
-    now: &dyn Fn() -> Result<i64, E>,
+    now: &dyn Fn() -> Result<i128, E>,
 ) -> Result<i64, E> {
     Ok(match time {
-        Time::Now => now()?,
+        Time::Now => i64::try_from(now()?).unwrap_or(i64::MAX),
         Time::Millis(inner) | Time::Instant(inner) => nearest(number(inner)?),
         Time::Months(anchor, count) => add_months(timestamp(number(anchor)?), number(count)?),
         Time::Next(anchor, period) => {
             let anchor = i128::from(nearest(number(anchor)?));
             let period = number(period)?;
-            let now = i128::from(now()?);
+            let now = now()?;
             // The analysis guarantees that the period is positive.
             let since_last = (now - anchor).checked_rem(period).unwrap_or(0);
             nearest(if now < anchor { anchor } else { (now - since_last).saturating_add(period) })

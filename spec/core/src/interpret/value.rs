@@ -1,6 +1,6 @@
 //! Values, rows and inputs.
 
-use crate::ir::{Command, Literal, Slot, StateId, System, Type, TypeKind, with_built_key};
+use crate::ir::{Command, IntRange, Literal, Slot, StateId, System, Type, TypeKind, with_built_key};
 use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ pub enum Value {
     /// A Boolean.
     Bool(bool),
     /// An integer.
-    Int(i64),
+    Int(i128),
     /// A string.
     Text(Arc<str>),
     /// An instant. Its text would sort incorrectly: `00:00:00.5Z` comes before `00:00:00Z`.
@@ -34,6 +34,12 @@ impl Value {
     #[must_use]
     pub fn text(text: &str) -> Self {
         Self::Text(text.into())
+    }
+
+    /// Creates an integer; `None` if no type has it.
+    #[must_use]
+    pub fn integer(number: i128) -> Option<Self> {
+        if (IntRange::INT.low..=u64::MAX.into()).contains(&number) { Some(Self::Int(number)) } else { None }
     }
 
     /// Creates a JSON value. Objects that differ only in the order of their keys give equal values.

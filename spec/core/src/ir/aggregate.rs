@@ -40,6 +40,7 @@ impl<'a> Aggregate<'a> {
             | Expr::Convert(..)
             | Expr::Elements(_)
             | Expr::Time(_)
+            | Expr::Position(_)
             | Expr::Record(..) => return None,
         };
         Some(Self { entity, condition, wanted, value })

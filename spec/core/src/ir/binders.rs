@@ -67,6 +67,7 @@ impl Binder {
     /// Renumbers the variables that an expression binds itself.
     fn shift(self, expr: &mut Expr) {
         match expr {
+            Expr::Position(depth) => *depth += usize::from(matches!(self, Self::Element(new) if *depth >= new)),
             Expr::Literal(_) | Expr::Gone => {}
             Expr::Path(path) | Expr::Is(path, _) => self.shift_root(&mut path.root),
             Expr::In(root, _) | Expr::Exists(root, _) => self.shift_root(root),

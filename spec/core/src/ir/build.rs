@@ -26,6 +26,21 @@ pub fn implies(premise: Expr, conclusion: Expr) -> Expr {
     Expr::Implies(Box::new(premise), Box::new(conclusion))
 }
 
+/// Creates `if condition { then } else { otherwise }` for two conditions. Unlike the others, it leaves out constants.
+#[must_use]
+pub fn choice(condition: Expr, then: Expr, otherwise: Expr) -> Expr {
+    match (then.as_truth(), otherwise.as_truth()) {
+        _ if then == otherwise => then,
+        (Some(true), Some(false)) => condition,
+        (Some(false), Some(true)) => not(condition),
+        (Some(true), _) => any([condition, otherwise]),
+        (Some(false), _) => all([not(condition), otherwise]),
+        (_, Some(true)) => any([not(condition), then]),
+        (_, Some(false)) => all([condition, then]),
+        (None, None) => any([all([condition.clone(), then]), all([not(condition), otherwise])]),
+    }
+}
+
 /// Creates `left == right`, or another comparison.
 #[must_use]
 pub fn compare(comparison: Comparison, left: Expr, right: Expr) -> Expr {

@@ -1,6 +1,6 @@
 //! The operands of `&&` and of `||`.
 
-use super::Expr;
+use super::{Expr, Literal};
 use std::ops::Deref;
 
 /// The parts of an [`Expr::All`] or an [`Expr::Any`], in the order of their evaluation. It dereferences to them.
@@ -28,6 +28,16 @@ impl Expr {
     pub const ALWAYS: Self = Self::All(Chain::EMPTY);
     /// `||` without parts, which is false.
     pub const NEVER: Self = Self::Any(Chain::EMPTY);
+
+    /// Returns the value of `true`, of `false` and of a chain without parts.
+    #[must_use]
+    pub fn as_truth(&self) -> Option<bool> {
+        match self {
+            Self::Literal(Literal::Bool(value)) => Some(*value),
+            Self::All(parts) | Self::Any(parts) if parts.is_empty() => Some(matches!(self, Self::All(_))),
+            _ => None,
+        }
+    }
 }
 
 impl Chain {

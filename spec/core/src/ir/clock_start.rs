@@ -70,7 +70,11 @@ impl NamedInstants {
             ValueExpr::Literal(constant) => self.add_constant(constant),
             ValueExpr::Number(number) => self.add_expr(number),
             ValueExpr::Path(path) => self.add_key(&path.root),
-            ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => {
+            ValueExpr::Record(..)
+            | ValueExpr::List(..)
+            | ValueExpr::Retained(_)
+            | ValueExpr::If(_)
+            | ValueExpr::Absent => {
                 value.parts().into_iter().for_each(|part| self.add_value(part));
             }
         }
@@ -102,7 +106,7 @@ fn shift(expr: &Expr) -> i64 {
 /// Returns the size that the constants of a computation can give its result.
 fn magnitude(expr: &Expr) -> i64 {
     match expr {
-        Expr::Literal(Literal::Int(number)) => number.saturating_abs(),
+        Expr::Literal(Literal::Int(number)) => i64::try_from(number.abs()).unwrap_or(i64::MAX),
         Expr::Literal(Literal::Newtype(_, base)) => magnitude(&Expr::Literal((**base).clone())),
         Expr::Arithmetic(Arithmetic::Mul, left, right) => {
             magnitude(left).max(1).saturating_mul(magnitude(right).max(1))
@@ -143,7 +147,7 @@ fn exceeds_clock(system: &System, constant: &Literal) -> bool {
     match constant {
         Literal::Timestamp(_) => constant.earliest_instant().is_some_and(|instant| instant >= CLOCK_END),
         Literal::Newtype(id, base) if let Literal::Int(number) = **base => {
-            system.is_duration(&Type::Named(*id)) && number > CLOCK_SPAN
+            system.is_duration(&Type::Named(*id)) && number > CLOCK_SPAN.into()
         }
         Literal::Newtype(_, base) => exceeds_clock(system, base),
         Literal::Record(_, fields) => fields.iter().flatten().any(|field| exceeds_clock(system, field)),

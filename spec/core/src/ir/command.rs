@@ -1,8 +1,9 @@
 //! Commands and outcomes.
 
 use super::{
-    ActorId, Due, EntityId, ErrorId, EventId, Expr, Field, FieldId, Inbox, ListEdit, Literal, Lookup, MoveId, Name,
-    OutcomeId, Path, Role, Root, Sources, SpanId, StateId, Step, System, Trigger, Type, TypeId, TypeKind,
+    ActorId, Conditional, Due, EntityId, ErrorId, EventId, Expr, Field, FieldId, Inbox, ListEdit, Literal, Lookup,
+    MoveId, Name, OutcomeId, Path, Retained, Role, Root, Sources, SpanId, StateId, Step, System, Trigger, Type, TypeId,
+    TypeKind,
 };
 use crate::sort::inserted;
 use std::borrow::Cow;
@@ -333,8 +334,12 @@ pub enum ValueExpr {
     Number(Box<Expr>),
     /// Absent.
     Absent,
-    /// A list or a set, which is a path or the empty constant, after some edits. No part is ever absent.
+    /// A list or a set, which is a path, the empty constant or [`ValueExpr::Retained`], after some edits. No part is ever absent or conditional.
     List(Box<ValueExpr>, Vec<(ListEdit, ValueExpr)>),
+    /// One of two values. Only the chosen one is evaluated.
+    If(Box<Conditional>),
+    /// A stored list or set without the elements that fail a condition.
+    Retained(Box<Retained>),
 }
 
 /// For each field of a key that is built after `on`: its wire name, and that of its declared input.

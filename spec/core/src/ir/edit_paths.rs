@@ -27,7 +27,7 @@ impl Path {
 impl Expr {
     pub(super) fn edit_paths(&mut self, edit: &mut EditPath<'_>) {
         match self {
-            Self::Literal(_) | Self::Gone => {}
+            Self::Literal(_) | Self::Gone | Self::Position(_) => {}
             Self::Path(path) | Self::Is(path, _) => path.edit_paths(edit),
             Self::In(root, _) | Self::Exists(root, _) => root.edit_paths(edit),
             Self::Sum(path, rows) | Self::Unique(path, rows) => {
@@ -71,6 +71,12 @@ impl ValueExpr {
                 list.edit_leaves(edit);
                 edits.iter_mut().for_each(|(_, element)| element.edit_leaves(edit));
             }
+            Self::Retained(retained) => retained.parts.iter_mut().for_each(|part| part.edit_leaves(edit)),
+            Self::If(choice) => {
+                for part in [&mut choice.test, &mut choice.then, &mut choice.otherwise] {
+                    part.edit_leaves(edit);
+                }
+            }
             Self::Literal(_) | Self::Path(_) | Self::Number(_) | Self::Absent => edit(self),
         }
     }
@@ -79,7 +85,7 @@ impl ValueExpr {
         self.edit_leaves(&mut |leaf| match leaf {
             Self::Path(path) => path.edit_paths(edit),
             Self::Number(number) => number.edit_paths(edit),
-            Self::Literal(_) | Self::Record(..) | Self::Absent | Self::List(..) => {}
+            Self::Literal(_) | Self::Record(..) | Self::Absent | Self::List(..) | Self::If(_) | Self::Retained(_) => {}
         });
     }
 
@@ -89,7 +95,7 @@ impl ValueExpr {
         inner.edit_leaves(&mut |leaf| match leaf {
             Self::Path(path) => Binder::Row(depth).shift_root(&mut path.root),
             Self::Number(number) => **number = Binder::Row(depth).expr(number),
-            Self::Literal(_) | Self::Record(..) | Self::Absent | Self::List(..) => {}
+            Self::Literal(_) | Self::Record(..) | Self::Absent | Self::List(..) | Self::If(_) | Self::Retained(_) => {}
         });
         inner
     }

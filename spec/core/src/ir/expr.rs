@@ -51,6 +51,8 @@ pub enum Expr {
     Convert(Option<TypeId>, Box<Expr>),
     /// `all x in list: condition`, `value in list`, `len(list)`, ...
     Elements(Box<Elements>),
+    /// The index of the element that an enclosing [`Elements`] binds, by its depth. In a set, the smallest element is the first.
+    Position(usize),
     /// `now`, `months(a, n)`, a `Timestamp` in a computation, ...
     Time(Time),
     /// `PersonId { tenant = input.tenant, name = input.user }`, with its fields in declared order; `None` is absent. It
@@ -143,8 +145,8 @@ impl Comparison {
 pub enum Literal {
     /// `true` or `false`.
     Bool(bool),
-    /// An integer.
-    Int(i64),
+    /// An integer. Only a `u64` and a `usize` exceed the range of `Int`.
+    Int(i128),
     /// A string.
     Text(String),
     /// An instant, in canonical RFC 3339.

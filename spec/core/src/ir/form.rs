@@ -1,5 +1,6 @@
 //! The two forms of a declaration: `context` and `machine`.
 
+use super::{CommandId, ErrorId, EventId, Expr, Field, Name, Outcome, ValueExpr};
 use super::{FieldId, Slot, StateId, System};
 use std::collections::BTreeSet;
 
@@ -21,6 +22,52 @@ pub struct Machine {
     pub state_fields: BTreeSet<FieldId>,
     /// Present after `#[sealed]`.
     pub seal: Option<Seal>,
+    /// The calls of the author's Rust functions, in the order of their evaluation.
+    pub calls: Vec<RustCall>,
+    /// The errors with which transitions change the machine. To a store, such a step succeeds and emits the event.
+    pub failures: Vec<(EventId, ErrorId)>,
+}
+
+/// A place at which a transition calls a Rust function. Its result is an input of the command, so a check tries every value. A step
+/// makes the call for one input at most once.
+#[derive(Clone, Debug)]
+pub struct RustCall {
+    /// The command.
+    pub command: CommandId,
+    /// The index of the input.
+    pub input: usize,
+    /// The path of the function.
+    pub function: Name,
+    /// The condition under which the evaluation gets there.
+    pub is_reached: Expr,
+    /// The arguments.
+    pub arguments: Vec<Argument>,
+}
+
+/// An argument of a [`RustCall`].
+#[derive(Clone, Debug)]
+pub struct Argument {
+    /// The parameter.
+    pub parameter: Field,
+    /// True if the parameter is a reference.
+    pub is_borrowed: bool,
+    /// The value.
+    pub value: ValueExpr,
+}
+
+impl Machine {
+    /// Returns true if an input of a command is the result of a Rust function.
+    #[must_use]
+    pub fn is_result(&self, command: CommandId, input: usize) -> bool {
+        self.calls.iter().any(|call| call.command == command && call.input == input)
+    }
+
+    /// Returns the error with which an outcome changes the machine.
+    #[must_use]
+    pub fn failure(&self, outcome: &Outcome) -> Option<ErrorId> {
+        let event = outcome.emits.first()?.event;
+        self.failures.iter().find(|(other, _)| *other == event).map(|(_, error)| *error)
+    }
 }
 
 /// `#[sealed]`: other crates may use only the parts of a machine that are marked `pub`.

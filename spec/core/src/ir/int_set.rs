@@ -1,37 +1,35 @@
 //! Sets of integers, as sorted inclusive ranges.
 
-use super::{Comparison, IntSet};
+use super::{Comparison, IntRange, IntSet};
 use crate::sort::sort;
 
 impl IntSet {
-    /// Every integer.
-    #[must_use]
-    pub fn all() -> Self {
-        Self { ranges: vec![(i64::MIN, i64::MAX)] }
-    }
+    /// The smallest `Int`.
+    pub const LOW: i128 = IntRange::INT.low;
+    /// The largest `Int`.
+    pub const HIGH: i128 = IntRange::INT.high;
 
-    /// The integers for which a comparison with `value` holds.
+    /// The values of `Int` for which a comparison with `value` holds.
     #[must_use]
-    pub fn comparing(op: Comparison, value: i64) -> Self {
-        let below = value.checked_sub(1).map(|high| (i64::MIN, high));
-        let above = value.checked_add(1).map(|low| (low, i64::MAX));
-        let ranges: Vec<(i64, i64)> = match op {
+    pub fn comparing(op: Comparison, value: i128) -> Self {
+        let IntRange { low, high } = IntRange::INT;
+        let ranges = match op {
             Comparison::Eq => vec![(value, value)],
-            Comparison::Ne => below.into_iter().chain(above).collect(),
-            Comparison::Lt => below.into_iter().collect(),
-            Comparison::Le => vec![(i64::MIN, value)],
-            Comparison::Gt => above.into_iter().collect(),
-            Comparison::Ge => vec![(value, i64::MAX)],
+            Comparison::Ne => vec![(low, value - 1), (value + 1, high)],
+            Comparison::Lt => vec![(low, value - 1)],
+            Comparison::Le => vec![(low, value)],
+            Comparison::Gt => vec![(value + 1, high)],
+            Comparison::Ge => vec![(value, high)],
         };
-        Self { ranges }
+        Self { ranges }.intersection(&Self { ranges: vec![(low, high)] })
     }
 
     /// The union.
     #[must_use]
     pub fn union(&self, other: &Self) -> Self {
-        let mut all: Vec<(i64, i64)> = self.ranges.iter().chain(&other.ranges).copied().collect();
+        let mut all: Vec<(i128, i128)> = self.ranges.iter().chain(&other.ranges).copied().collect();
         sort(&mut all);
-        let mut ranges: Vec<(i64, i64)> = Vec::new();
+        let mut ranges: Vec<(i128, i128)> = Vec::new();
         for (low, high) in all {
             match ranges.last_mut() {
                 Some((_, last)) if low <= last.saturating_add(1) => *last = (*last).max(high),
@@ -55,7 +53,7 @@ impl IntSet {
 
     /// Returns true if the set contains `value`.
     #[must_use]
-    pub fn contains(&self, value: i64) -> bool {
+    pub fn contains(&self, value: i128) -> bool {
         self.ranges.iter().any(|&(low, high)| low <= value && value <= high)
     }
 
@@ -68,7 +66,7 @@ impl IntSet {
     /// Returns true if the set contains every integer.
     #[must_use]
     pub fn is_all(&self) -> bool {
-        self.ranges == [(i64::MIN, i64::MAX)]
+        self.ranges == [(IntSet::LOW, IntSet::HIGH)]
     }
 }
 
@@ -83,13 +81,13 @@ mod tests {
         assert!(not_zero.union(&zero).is_all());
         assert!(not_zero.intersection(&zero).is_empty());
         let small = IntSet::comparing(Comparison::Le, 5);
-        assert_eq!(not_zero.intersection(&small).ranges, [(i64::MIN, -1), (1, 5)]);
+        assert_eq!(not_zero.intersection(&small).ranges, [(IntSet::LOW, -1), (1, 5)]);
     }
 
     #[test]
     fn limits_do_not_overflow() {
-        assert!(IntSet::comparing(Comparison::Lt, i64::MIN).is_empty());
-        assert!(IntSet::comparing(Comparison::Gt, i64::MAX).is_empty());
-        assert_eq!(IntSet::comparing(Comparison::Ne, i64::MAX).ranges, [(i64::MIN, i64::MAX - 1)]);
+        assert!(IntSet::comparing(Comparison::Lt, IntSet::LOW).is_empty());
+        assert!(IntSet::comparing(Comparison::Gt, IntSet::HIGH).is_empty());
+        assert_eq!(IntSet::comparing(Comparison::Ne, IntSet::HIGH).ranges, [(IntSet::LOW, IntSet::HIGH - 1)]);
     }
 }

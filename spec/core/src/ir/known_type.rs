@@ -11,25 +11,30 @@ const DECIMAL_DIGITS: usize = 28;
 /// The lengths of the parts of a UUID.
 const UUID_PARTS: [usize; 5] = [8, 4, 4, 4, 12];
 
-/// Returns the range that a Rust integer has in a declaration.
+/// The number of bits in a `usize`. A declaration that has one is analysed and checked with each.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum PointerWidth {
+    /// 32 bits.
+    Narrow,
+    /// 64 bits.
+    #[default]
+    Wide,
+}
+
+/// Returns the range of a Rust integer other than `i64`, which is `Int`.
 #[must_use]
-pub fn rust_integer_range(name: &str) -> Option<(i64, i64)> {
+pub fn rust_integer_range(name: &str, width: PointerWidth) -> Option<(i128, i128)> {
     Some(match name {
         "u8" => (0, u8::MAX.into()),
         "u16" => (0, u16::MAX.into()),
-        "u32" | "usize" => (0, u32::MAX.into()),
-        "u64" => (0, i64::MAX),
+        "u32" => (0, u32::MAX.into()),
+        "usize" if width == PointerWidth::Narrow => (0, u32::MAX.into()),
+        "u64" | "usize" => (0, u64::MAX.into()),
         "i8" => (i8::MIN.into(), i8::MAX.into()),
         "i16" => (i16::MIN.into(), i16::MAX.into()),
         "i32" => (i32::MIN.into(), i32::MAX.into()),
         _ => return None,
     })
-}
-
-/// Returns true for an integer that has more values in Rust. A `u64` must fit an `Int`, and a `usize` every target.
-#[must_use]
-pub fn is_narrowed_integer(name: &str) -> bool {
-    matches!(name, "u64" | "usize")
 }
 
 /// A Rust type that tools recognise by its path.

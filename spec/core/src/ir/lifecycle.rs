@@ -208,7 +208,7 @@ pub enum Known {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct IntSet {
     /// The ranges, ascending.
-    pub ranges: Vec<(i64, i64)>,
+    pub ranges: Vec<(i128, i128)>,
 }
 
 /// The names of the initial states for a message: `` `A` or `B` ``.

@@ -1,6 +1,7 @@
 //! Operations on lists and sets.
 
-use super::{Expr, Path};
+use super::{Comparison, Root};
+use super::{Expr, Path, ValueExpr};
 
 /// A condition or a number over the elements of a list or a set.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -30,6 +31,20 @@ pub enum ListQuery {
 }
 
 impl Elements {
+    /// Returns true for `list[index]` as a number: the sum of the one element at an index. Unlike other sums, it has no limit of
+    /// its own, so it can be a `u64`.
+    #[must_use]
+    pub fn is_item(&self) -> bool {
+        let (Some(Path { root: root @ Root::Element(own), .. }), Expr::Compare(Comparison::Eq, position, index)) =
+            (self.summand(), &self.condition)
+        else {
+            return false;
+        };
+        let mut reads_element = index.contains(|part| *part == Expr::Position(*own));
+        index.visit_paths(&mut |path| reads_element |= path.root == *root);
+        **position == Expr::Position(*own) && !reads_element
+    }
+
     /// Creates `len(list)`.
     #[must_use]
     pub fn length(list: Path) -> Self {
@@ -80,5 +95,44 @@ impl ListEdit {
             Self::Insert => "insert",
             Self::Remove => "remove",
         }
+    }
+}
+
+/// The elements of a list that satisfy a condition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Retained {
+    /// The list, and the count of those elements. A walk over [`ValueExpr::parts`] reads both.
+    pub(super) parts: [ValueExpr; 2],
+}
+
+impl Retained {
+    /// The count of the elements that stay. Its condition has no quantifier, and does not test the state of the addressed row.
+    #[must_use]
+    pub fn count(&self) -> &Expr {
+        let ValueExpr::Number(count) = &self.parts[1] else { unreachable!("`ValueExpr::retained` stores a count") };
+        count
+    }
+
+    /// The list with that condition.
+    #[must_use]
+    pub fn kept(&self) -> &Elements {
+        let Expr::Elements(kept) = self.count() else { unreachable!("`ValueExpr::retained` stores a count") };
+        kept
+    }
+
+    /// The list as a value.
+    #[must_use]
+    pub fn list(&self) -> &ValueExpr {
+        &self.parts[0]
+    }
+}
+
+impl ValueExpr {
+    /// Creates the list of the elements that a count includes.
+    #[must_use]
+    pub fn retained(kept: Elements) -> Self {
+        Self::Retained(Box::new(Retained {
+            parts: [Self::Path(kept.list.clone()), Self::Number(Box::new(kept.into()))],
+        }))
     }
 }

@@ -12,7 +12,9 @@ pub mod build;
 mod chain;
 pub(crate) mod clock_start;
 pub(crate) mod command;
-pub(crate) mod constants;
+pub(crate) mod composite;
+mod conditional;
+mod constants;
 mod edit_paths;
 mod expr;
 mod form;
@@ -50,16 +52,18 @@ pub use command::{
     Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr, declared_paths,
     key_sources, sends_message, with_built_key,
 };
+pub use composite::{TypeOrigin, Variant, VariantData};
+pub use conditional::Conditional;
 pub use constants::{constants_in, outcome_conditions, rule_conditions};
 pub use expr::{Comparison, Expr, Literal, Lookup, Path, Root, Rows, Step};
-pub use form::{Form, Machine, Seal, Sources};
+pub use form::{Argument, Form, Machine, RustCall, Seal, Sources};
 pub use influence::{add_fields, influencing_fields, operands};
-pub use known_type::{KnownType, is_narrowed_integer, rust_integer_range};
+pub use known_type::{KnownType, PointerWidth, rust_integer_range};
 pub use lifecycle::{
     Entity, Fact, Facts, IntSet, Known, Move, Presence, Resettable, Slot, State, StateGroup, entered_state,
     initial_names,
 };
-pub use list::{Elements, ListEdit, ListQuery};
+pub use list::{Elements, ListEdit, ListQuery, Retained};
 pub use lowered::LoweredSystem;
 pub use messages::Inbox;
 #[cfg(feature = "interpreter")]
@@ -74,13 +78,13 @@ pub use rule::{
     RuleOrigin, RunBody, Sides, StepBody, TIMER_RULES,
 };
 pub use rust_type::{Entering, Legality, RustType};
-pub use selvedge_arithmetic::Arithmetic;
+pub use selvedge_arithmetic::{Arithmetic, BitOperation};
 pub use start::{FirstRow, Start};
 pub use supplied::{Supplied, SuppliedPart};
 pub use table::{ColumnMapping, MOST_NAME_BYTES, SqlType, TableMapping};
 pub use text::{Lengths, made_up};
 pub use time::{CLOCK_END, CLOCK_START, Due, Time, timestamps_of_max};
-pub use types::{Field, IntRange, Limit, Payload, Type, TypeDef, TypeKind, range};
+pub use types::{Field, IntRange, Limit, Payload, Type, TypeDef, TypeKind, range, stored_range};
 pub use view::{Freshness, View, ViewField};
 pub use walk::ChildRole;
 

@@ -88,7 +88,7 @@ impl System {
     }
 
     /// The steps to the single values of a type, in declared order. `None` if it has too many, or contains an optional
-    /// field, a list or JSON.
+    /// field, a list, an array, an enum with data or JSON.
     #[doc(hidden)]
     #[must_use]
     pub fn leaves(&self, ty: &Type) -> Option<Vec<Vec<Step>>> {
@@ -96,6 +96,7 @@ impl System {
         for _ in 0..2 * MAX_LEAVES {
             let Some((steps, ty)) = open.pop() else { return (leaves.len() <= MAX_LEAVES).then_some(leaves) };
             match (self.underlying_type(ty), self.underlying_kind(ty)) {
+                _ if self.is_composite(ty) => return None,
                 (_, Some(TypeKind::Record(fields))) if fields.iter().all(|field| !field.optional) => {
                     let inner = fields.iter().enumerate().rev();
                     open.extend(inner.map(|(index, it)| ([&steps[..], &[Step::Field(index)]].concat(), &it.ty)));

@@ -108,6 +108,7 @@ impl Expr {
             | Self::Count(_)
             | Self::Arithmetic(..)
             | Self::Convert(..)
+            | Self::Position(_)
             | Self::Record(..) => {}
         }
 
@@ -165,6 +166,7 @@ impl Expr {
             | Self::Arithmetic(..)
             | Self::Convert(..)
             | Self::Time(_)
+            | Self::Position(_)
             | Self::Record(..) => false,
         }
     }
@@ -205,6 +207,12 @@ impl Expr {
         self.has_read(|read| read.related_entity().is_some())
     }
 
+    /// Returns true if the expression reads the position of an element.
+    #[must_use]
+    pub fn reads_position(&self) -> bool {
+        self.contains(|part| matches!(part, Self::Position(_)))
+    }
+
     /// Returns true if the condition reads the elements of a list or a set.
     #[must_use]
     pub fn reads_elements(&self) -> bool {
@@ -225,12 +233,14 @@ impl Root {
 }
 
 impl ValueExpr {
-    /// The values from which a record or a list is built.
+    /// The values from which a record or a list is built, or the condition and the branches of a conditional value.
     #[must_use]
     pub fn parts(&self) -> Vec<&Self> {
         match self {
             Self::Record(_, fields) => fields.iter().collect(),
             Self::List(list, edits) => std::iter::once(&**list).chain(edits.iter().map(|(_, item)| item)).collect(),
+            Self::Retained(retained) => retained.parts.iter().collect(),
+            Self::If(choice) => vec![&choice.test, &choice.then, &choice.otherwise],
             Self::Literal(_) | Self::Path(_) | Self::Number(_) | Self::Absent => Vec::new(),
         }
     }
@@ -244,7 +254,9 @@ impl ValueExpr {
     fn computes_numbers(&self) -> bool {
         match self {
             Self::Number(value) => !value.is_condition() || value.computes_numbers(),
-            Self::Record(..) | Self::List(..) => self.parts().into_iter().any(Self::computes_numbers),
+            Self::Record(..) | Self::List(..) | Self::If(_) | Self::Retained(_) => {
+                self.parts().into_iter().any(Self::computes_numbers)
+            }
             Self::Literal(_) | Self::Path(_) | Self::Absent => false,
         }
     }

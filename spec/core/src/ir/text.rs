@@ -24,7 +24,7 @@ pub trait Lengths: Sized {
 
     /// The number of characters in a text.
     #[must_use]
-    fn length_of(text: &str) -> i64;
+    fn length_of(text: &str) -> i128;
 
     /// Returns true if the range contains the length of a text.
     #[must_use]
@@ -40,10 +40,10 @@ pub trait Lengths: Sized {
 }
 
 impl Lengths for IntRange {
-    const ANY_LENGTH: Self = Self { low: 0, high: i64::MAX };
+    const ANY_LENGTH: Self = Self { low: 0, high: IntRange::INT.high };
 
-    fn length_of(text: &str) -> i64 {
-        i64::try_from(text.chars().count()).unwrap_or(i64::MAX)
+    fn length_of(text: &str) -> i128 {
+        text.chars().count() as i128
     }
 
     fn admits(self, text: &str) -> bool {
@@ -61,7 +61,7 @@ impl Lengths for IntRange {
     }
 
     fn probes_of(self, other: Self) -> [Self; 2] {
-        let above = other.high.checked_add(1).unwrap_or(self.low);
+        let above = if other.high < Self::ANY_LENGTH.high { other.high + 1 } else { self.low };
         [above, other.low - 1].map(|length| length.clamp(self.low, self.high)).map(|low| Self { low, high: low })
     }
 }

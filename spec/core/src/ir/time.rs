@@ -77,6 +77,7 @@ impl Expr {
         match self {
             Self::Time(_) => true,
             Self::Arithmetic(operation, left, right) => match operation {
+                Arithmetic::Bits(..) => false,
                 Arithmetic::Sub => left.is_instant() && !right.is_instant(),
                 Arithmetic::Add
                 | Arithmetic::Mul

@@ -1,5 +1,6 @@
 //! Types and fields.
 
+use super::TypeOrigin;
 use super::{ColumnMapping, EntityId, Name, RustType, System, TypeId};
 
 /// A declared type.
@@ -17,6 +18,8 @@ pub struct TypeDef {
     pub rust: Option<RustType>,
     /// True for a newtype that stands for the Rust integer of its name, such as `u8`.
     pub is_rust_integer: bool,
+    /// The form in which it was written.
+    pub origin: TypeOrigin,
     /// The kind, with its details.
     pub kind: TypeKind,
     /// The entity, if this is the enum of its states that a view takes as a parameter. The variants have their wire names.
@@ -39,6 +42,23 @@ impl TypeDef {
     #[must_use]
     pub fn is_built_in(&self) -> bool {
         self.is_duration() && self.name.text == Self::DURATION
+    }
+
+    /// The name that its author wrote. For the variants of an enum with data, that is the name of this enum.
+    #[must_use]
+    pub fn written_name(&self) -> &str {
+        let name = self.name.as_str();
+        if matches!(self.origin, TypeOrigin::Tag) {
+            name.strip_suffix(TypeOrigin::TAG_SUFFIX).unwrap_or(name)
+        } else {
+            name
+        }
+    }
+
+    /// Returns true for `u64` and `usize`, which can exceed an `Int`.
+    #[must_use]
+    pub fn is_wide_integer(&self) -> bool {
+        self.is_rust_integer && matches!(self.name.as_str(), "u64" | "usize")
     }
 
     /// Returns true for `Duration` and its newtypes.
@@ -95,15 +115,24 @@ impl Limit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct IntRange {
     /// The smallest integer.
-    pub low: i64,
+    pub low: i128,
     /// The largest integer.
-    pub high: i64,
+    pub high: i128,
 }
 
 impl IntRange {
+    /// The range of `Int`.
+    pub const INT: Self = Self { low: i64::MIN as i128, high: i64::MAX as i128 };
+
+    /// Returns the integer of the range that is nearest to a value.
+    #[must_use]
+    pub fn nearest(self, value: i128) -> i128 {
+        value.clamp(self.low, self.high)
+    }
+
     /// Returns true if the range contains an integer.
     #[must_use]
-    pub fn contains(self, value: i64) -> bool {
+    pub fn contains(self, value: i128) -> bool {
         (self.low..=self.high).contains(&value)
     }
 }
@@ -118,7 +147,20 @@ pub fn range(system: &System, ty: &Type) -> IntRange {
         {
             range
         }
-        _ => IntRange { low: i64::MIN, high: i64::MAX },
+        _ => IntRange::INT,
+    }
+}
+
+/// The part of that range which a database stores: a `u64` within a `bigint`, and a `usize` that every target can read.
+#[must_use]
+pub fn stored_range(system: &System, ty: &Type) -> IntRange {
+    match ty {
+        Type::Ref(entity) => stored_range(system, system.identity(*entity)),
+        Type::Named(id) if system.type_def(*id).is_wide_integer() => {
+            let is_usize = system.type_def(*id).name.text == "usize";
+            IntRange { low: 0, high: if is_usize { u32::MAX.into() } else { IntRange::INT.high } }
+        }
+        _ => range(system, ty),
     }
 }
 
@@ -180,4 +222,28 @@ pub struct Payload {
     pub is_internal: bool,
     /// True for an event whose messages neither wait for others of their row nor hold them back.
     pub is_unordered: bool,
+}
+
+impl System {
+    /// Lists a type, and the types of the elements and fields within it at any depth.
+    #[must_use]
+    pub fn contained_types<'a>(&'a self, ty: &'a Type) -> Vec<&'a Type> {
+        let mut is_seen = vec![false; self.types.len()];
+        let mut found = Vec::new();
+        let mut open = vec![ty];
+        while let Some(ty) = open.pop() {
+            found.push(ty);
+            match ty {
+                Type::List(item) | Type::Set(item) => open.push(item),
+                Type::Named(id) if !is_seen[id.0] => {
+                    is_seen[id.0] = true;
+                    if let TypeKind::Record(fields) = &self.type_def(*id).kind {
+                        open.extend(fields.iter().map(|field| &field.ty));
+                    }
+                }
+                _ => {}
+            }
+        }
+        found
+    }
 }

@@ -36,7 +36,7 @@ impl Expr {
         };
 
         match self {
-            Self::Literal(_) | Self::Gone => {}
+            Self::Literal(_) | Self::Gone | Self::Position(_) => {}
             Self::Path(Path { root, .. })
             | Self::Is(Path { root, .. }, _)
             | Self::In(root, _)
@@ -72,7 +72,7 @@ impl Expr {
 
     fn replace_children(&self, map: &mut Map<'_>) -> Self {
         match self {
-            Self::Literal(_) | Self::Gone => self.clone(),
+            Self::Literal(_) | Self::Gone | Self::Position(_) => self.clone(),
             Self::Path(path) => Self::Path(path.map_key(VALUE, map)),
             Self::Is(path, some) => Self::Is(path.map_key(VALUE, map), *some),
             Self::In(root, states) => Self::In(root.map_key(VALUE, map), states.clone()),
@@ -141,6 +141,7 @@ impl Expr {
             | Self::Any(_)
             | Self::Implies(..)
             | Self::Quantified { .. }
+            | Self::Position(_)
             | Self::Count(_) => {}
         });
     }

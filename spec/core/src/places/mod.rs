@@ -254,7 +254,7 @@ pub fn sort_of(system: &System, ty: &Type) -> (ValueSort, (i128, i128)) {
         Type::Ref(entity) => sort_of(system, system.identity(*entity)),
         Type::Named(id) => match &system.type_def(*id).kind {
             TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => {
-                (ValueSort::Int, (range.low.into(), range.high.into()))
+                (ValueSort::Int, (range.low, range.high))
             }
             TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => sort_of(system, base),
             TypeKind::Enum(variants) => (ValueSort::Enum, (0, variants.len().max(1) as i128 - 1)),
@@ -273,7 +273,7 @@ impl ValueSort {
         match self {
             Self::Record | Self::Bool => Value::Bool(number == 1),
             Self::Enum => Value::Variant(number.try_into().expect("the index of a variant")),
-            Self::Int | Self::Unordered => Value::Int(number.try_into().expect("an integer of 64 bits")),
+            Self::Int | Self::Unordered => Value::Int(number),
             Self::Instant => Value::Timestamp(Timestamp::from_nanosecond(number).expect("an instant")),
         }
     }
@@ -283,7 +283,7 @@ impl ValueSort {
 pub fn number(value: &Value) -> Option<i128> {
     match value {
         Value::Bool(value) => Some((*value).into()),
-        Value::Int(value) => Some((*value).into()),
+        Value::Int(value) => Some(*value),
         Value::Timestamp(instant) => Some(instant.as_nanosecond()),
         Value::Variant(index) => Some(*index as i128),
         Value::Text(_) | Value::Json(_) | Value::Record(_) | Value::List(_) => None,

@@ -1,7 +1,9 @@
 //! Constants of bounds: also records, lists and JSON values, which conditions do not have.
 
 use super::BoundResolver;
+use crate::ast::{CompoundForm, Constructor, ValueDecl};
 use crate::ast::{ConstantDecl, LiteralDecl, Operand};
+use crate::ir::Variant;
 use crate::ir::{Limit, Literal, Name, SpanId, Type, TypeId, TypeKind};
 use crate::spelling::quoted;
 use selvedge_core::sort::sort_by;
@@ -12,6 +14,19 @@ impl BoundResolver<'_> {
         match (ty, constant) {
             (Type::Ref(entity), _) => self.constant(constant, self.system.identity(*entity)),
             (Type::Json, _) => self.json(constant).map(Literal::Json),
+            (Type::Named(id), ConstantDecl::List(_, items))
+                if let Some((item, length)) = self.system.array(ty)
+                    && items.len() == length =>
+            {
+                let items = items.iter().map(|(_, it)| self.constant(it, item).map(Some));
+                Some(Literal::Record(*id, items.collect::<Option<_>>()?))
+            }
+            (Type::Named(id), _)
+                if let Some(variants) = self.system.variants(ty)
+                    && let Some((name, given)) = variant_parts(constant) =>
+            {
+                self.variant_constant(*id, &variants, name, &given)
+            }
             (Type::Named(id), _) => match (&self.system.type_def(*id).kind, constant) {
                 (TypeKind::External(_), _) => self.json(constant).map(Literal::Json),
                 (TypeKind::Newtype(base, Limit::None), _) => {
@@ -62,6 +77,8 @@ impl BoundResolver<'_> {
 
         let help = match ty {
             Type::List(_) | Type::Set(_) => "write a list: `[...]`".to_owned(),
+            _ if let Some((_, length)) = self.system.array(ty) => format!("write {length} elements: `[...]`"),
+            _ if self.system.is_composite(ty) => "write one of its variants".to_owned(),
             Type::Named(id) => match &self.system.type_def(*id).kind {
                 TypeKind::Record(_) => format!("write a record: `{} {{ field = ... }}`", self.type_name(ty)),
                 _ => format!("write a `{}`", self.type_name(ty)),
@@ -75,6 +92,42 @@ impl BoundResolver<'_> {
             ConstantDecl::Json(..) => "a JSON value".to_owned(),
         };
         self.report(at, format!("expected `{}`, found {found}", self.type_name(ty)), &help);
+        None
+    }
+
+    fn variant_constant(
+        &self,
+        id: TypeId,
+        variants: &[Variant],
+        name: &Name,
+        given: &[(Name, Option<ConstantDecl>)],
+    ) -> Option<Literal> {
+        let Literal::Record(_, mut values) = self.system.simplest_constant(&Type::Named(id)) else { return None };
+        let Some(index) = variants.iter().position(|it| it.name.text == name.text) else {
+            self.local.scope.report_unknown("variant", name, &mut variants.iter().map(|it| it.name.as_str()));
+            return None;
+        };
+        if let Some(Literal::Variant(_, tag)) = &mut values[0] {
+            *tag = index;
+        }
+        let variant = &variants[index];
+        for (position, field) in variant.indices.clone().zip(&variant.fields) {
+            values[position] = match given.iter().find(|(other, _)| other.text == field.name.text) {
+                Some((_, Some(value))) => Some(self.constant(value, &field.ty)?),
+                Some((_, None)) if field.optional => None,
+                _ => return self.other_fields(name, variant),
+            };
+        }
+        if given.len() == variant.fields.len() {
+            Some(Literal::Record(id, values))
+        } else {
+            self.other_fields(name, variant)
+        }
+    }
+
+    fn other_fields(&self, name: &Name, variant: &Variant) -> Option<Literal> {
+        let help = format!("write `{}`", variant.written(&vec!["...".to_owned(); variant.fields.len()]));
+        self.report(name.at, format!("`{name}` has other fields"), &help);
         None
     }
 
@@ -142,5 +195,27 @@ impl BoundResolver<'_> {
         let help = "write `true`, `1`, `\"a\"`, `null`, a list `[...]` or an object `Json { key = ... }`";
         self.report(at, "expected a JSON value".to_owned(), help);
         None
+    }
+}
+
+/// A field of a variant, with its value unless that is absent.
+type VariantPart = (Name, Option<ConstantDecl>);
+
+/// The name and the fields of `Length`, `Crc(5)` or `Span { start = 1 }`.
+fn variant_parts(constant: &ConstantDecl) -> Option<(&Name, Vec<VariantPart>)> {
+    let field = |(name, value): &(Name, Operand)| match value.form() {
+        Some(CompoundForm::Value(ValueDecl::None(_))) => (name.clone(), None),
+        Some(CompoundForm::Built(Constructor::Some, content)) => (name.clone(), Some(content[0].1.clone().into())),
+        _ => (name.clone(), Some(value.clone().into())),
+    };
+    match constant {
+        ConstantDecl::Record(name, fields) => Some((name, fields.clone())),
+        ConstantDecl::Operand(Operand::Path(word)) => Some((word.first(), Vec::new())),
+        ConstantDecl::Operand(built)
+            if let Some(CompoundForm::Built(Constructor::Variant(word), fields)) = built.form() =>
+        {
+            Some((word.first(), fields.iter().map(field).collect()))
+        }
+        _ => None,
     }
 }

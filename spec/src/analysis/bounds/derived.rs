@@ -17,9 +17,9 @@ const MAX_DERIVED: usize = 8;
 const MAX_LISTS: usize = 2;
 
 /// The longest text that a comparison of lengths adds. The report prints it.
-const LONGEST_TEXT: i64 = 1_001;
+const LONGEST_TEXT: i128 = 1_001;
 
-const MINUTE: i64 = 60_000;
+const MINUTE: i128 = 60_000;
 
 impl<'a> BoundResolver<'a> {
     /// Notes a value that the bound has for a field, with its parts. Linked inputs get it too, so that they can match it.
@@ -98,12 +98,12 @@ impl<'a> BoundResolver<'a> {
         let is_instant = *self.system.underlying_type(ty) == Type::Timestamp;
         let range = range(self.system, ty);
         let small = if field.is_some_and(|field| self.is_read_from_row(field)) { READ_RANGE } else { SMALL_RANGE };
-        if range.high.abs_diff(range.low) < small {
+        if range.high.abs_diff(range.low) < small.into() {
             return (range.low..=range.high).map(Literal::Int).collect();
         }
         let number = |value: &Literal| match value.base() {
             Literal::Int(number) if !is_instant => Some(*number),
-            other => other.earliest_instant().filter(|_| is_instant),
+            other => other.earliest_instant().filter(|_| is_instant).map(i128::from),
         };
 
         let mut numbers = self.near_constants(field, range, &number);
@@ -112,13 +112,14 @@ impl<'a> BoundResolver<'a> {
 
         // 0 would hide sums and products, so the smallest positive values fill the gaps.
         let unit = if is_instant || self.system.is_duration(ty) { MINUTE } else { 1 };
-        let first = (unit + if is_instant { self.system.clock_start } else { 0 }).clamp(range.low, range.high - 1);
+        let first =
+            (unit + if is_instant { self.system.clock_start.into() } else { 0 }).clamp(range.low, range.high - 1);
         let count = numbers.len().clamp(self.fewest_values(field), MAX_DERIVED);
         let mut numbers = distinct(numbers.into_iter().chain([first, first.saturating_add(unit).min(range.high)]));
         numbers.truncate(count);
         numbers.sort_unstable();
 
-        let instant = |millis: i64| Literal::Timestamp(Instant::from_millis(millis.into()).to_string());
+        let instant = |millis: i128| Literal::Timestamp(Instant::from_millis(millis).to_string());
         distinct(numbers.into_iter().map(|number| if is_instant { instant(number) } else { Literal::Int(number) }))
     }
 
@@ -134,8 +135,8 @@ impl<'a> BoundResolver<'a> {
         &self,
         field: Option<&Field>,
         range: IntRange,
-        number: &dyn Fn(&Literal) -> Option<i64>,
-    ) -> Vec<i64> {
+        number: &dyn Fn(&Literal) -> Option<i128>,
+    ) -> Vec<i128> {
         let mut numbers = Vec::new();
         for (comparison, constant) in field.iter().flat_map(|field| self.comparisons.about(field)) {
             let Some(constant) = constant.and_then(number) else { continue };

@@ -9,7 +9,7 @@ use crate::name_map::NameSet;
 use crate::print::Printer;
 
 /// A larger domain is certainly a mistake: the number of worlds would explode.
-const MAX_VALUES: i64 = 10_000;
+const MAX_VALUES: i128 = 10_000;
 
 /// An input with more lists is certainly a mistake, too.
 const MAX_LISTS: usize = 10_000;
@@ -18,10 +18,10 @@ const MAX_LISTS: usize = 10_000;
 const MAX_LISTED: u128 = 10_000_000;
 
 /// More commands in flight to one row do not reveal further behaviour.
-const MAX_LATE: i64 = 4;
+const MAX_LATE: i128 = 4;
 
 /// Each message multiplies the worlds, so no check with more would end.
-const MAX_MESSAGES: i64 = 64;
+const MAX_MESSAGES: i128 = 64;
 
 impl BoundResolver<'_> {
     /// The keys in the entry of an entity.
@@ -81,7 +81,7 @@ impl BoundResolver<'_> {
     }
 
     /// Returns `count` keys: `"a"`, `"b"`, ... or 1, 2, ...
-    fn counted_keys(&self, at: SpanId, count: i64, ty: &Type) -> Vec<Literal> {
+    fn counted_keys(&self, at: SpanId, count: i128, ty: &Type) -> Vec<Literal> {
         if !(1..=26).contains(&count) {
             let message = format!("{count} keys: a bound has 1 to 26 keys of an entity");
             self.report(at, message, "write a number from 1 to 26, or list them: `{...}`");
@@ -98,7 +98,7 @@ impl BoundResolver<'_> {
         })
     }
 
-    pub(super) fn nth_key(&self, index: i64, ty: &Type) -> Option<Literal> {
+    pub(super) fn nth_key(&self, index: i128, ty: &Type) -> Option<Literal> {
         match ty {
             Type::Int => Some(Literal::Int(index + 1)),
             Type::String => {
@@ -179,7 +179,7 @@ impl BoundResolver<'_> {
     }
 
     /// All lists or sets with at most `most` elements of a domain, the shorter ones first.
-    fn lists(&self, at: SpanId, most: i64, elements: &DomainDecl, field: &Field) -> Values {
+    fn lists(&self, at: SpanId, most: i128, elements: &DomainDecl, field: &Field) -> Values {
         let ty = self.system.underlying_type(&field.ty);
         let (Type::List(element) | Type::Set(element)) = ty else {
             let message = format!("`{}` is a `{}`, not a list", field.name, self.type_name(&field.ty));
@@ -240,7 +240,7 @@ impl BoundResolver<'_> {
             (format!("{low}..={high} has over {MAX_VALUES} values"), "a few values of each kind are enough")
         } else {
             match self.numbers(&field.ty, low, high) {
-                Some(values) if values.len() as u64 == high.abs_diff(low) + 1 => {
+                Some(values) if values.len() as u128 == high.abs_diff(low) + 1 => {
                     return values.into_iter().map(Some).collect();
                 }
                 Some(_) => (format!("not all of {low}..={high} are values of `{ty}`"), "stay within the type's range"),
@@ -256,7 +256,7 @@ impl BoundResolver<'_> {
 
     /// Converts integers to values of a type, without those outside its range. Returns `None` if the type has no
     /// integers.
-    fn numbers(&self, ty: &Type, low: i64, high: i64) -> Option<Vec<Literal>> {
+    fn numbers(&self, ty: &Type, low: i128, high: i128) -> Option<Vec<Literal>> {
         match ty {
             _ if self.system.is_duration(ty) => None,
             Type::Int => Some((low..=high).map(Literal::Int).collect()),

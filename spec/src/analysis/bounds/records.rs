@@ -1,11 +1,15 @@
 //! Domains of records, derived from those of their fields.
 
 use super::{BoundResolver, MAX_GENERATED, Values, with_absence};
+use crate::ir::Variant;
 use crate::ir::{Field, Literal, Name, Type, TypeDef, TypeId, TypeKind, values_in};
 use std::collections::BTreeSet;
 
 /// A larger domain is certainly a mistake: the number of worlds would explode.
 const MAX_RECORDS: usize = 10_000;
+
+/// The most values of an array that are all of its combinations.
+const MAX_ARRAYS: usize = 256;
 
 /// The most fields of a record whose values are derived, with those of inner records. Nesting can double them at each level.
 const MAX_FIELDS: usize = 10_000;
@@ -52,6 +56,14 @@ impl BoundResolver<'_> {
         let values =
             |field| self.field_values(&def.name, field, keys).or_else(|| Some(with_absence(field, derive(field)?)));
         let domains: Vec<Values> = fields.iter().map(values).collect::<Option<_>>()?;
+        if let Some(variants) = self.system.variants(ty) {
+            return Some(self.variant_values(*id, &variants, &domains));
+        }
+        if self.system.array(ty).is_some_and(|(_, length)| length > 1)
+            && domains[0].len().checked_pow(u32::try_from(domains.len()).ok()?).is_none_or(|count| count > MAX_ARRAYS)
+        {
+            return Some(nearly_uniform(*id, &domains[0], domains.len()));
+        }
         let count = domains.iter().fold(1, |product: usize, values| product.saturating_mul(values.len()));
         let values = values_in(count as u128, &domains);
         if count > MAX_RECORDS || values > MAX_GENERATED {
@@ -62,14 +74,31 @@ impl BoundResolver<'_> {
             }
             return Some(Vec::new());
         }
-        let mut records: Vec<Vec<Option<Literal>>> = vec![Vec::new()];
-        for values in &domains {
-            let with = |record: &Vec<Option<Literal>>, value: &Option<Literal>| {
-                [record.as_slice(), std::slice::from_ref(value)].concat()
-            };
-            records = records.iter().flat_map(|record| values.iter().map(move |value| with(record, value))).collect();
+        Some(combinations(&domains).into_iter().map(|fields| Literal::Record(*id, fields)).collect())
+    }
+
+    /// Each variant with the combinations of its own fields.
+    fn variant_values(&self, id: TypeId, variants: &[Variant], domains: &[Values]) -> Vec<Literal> {
+        let Literal::Record(_, simplest) = self.system.simplest_constant(&Type::Named(id)) else { return Vec::new() };
+        let mut values = Vec::new();
+        for tag in &domains[0] {
+            let Some(Literal::Variant(_, index)) = tag else { continue };
+            let Variant { name, indices, .. } = &variants[*index];
+            let count =
+                domains[indices.clone()].iter().fold(1, |product: usize, values| product.saturating_mul(values.len()));
+            if count > MAX_RECORDS {
+                let help = format!("list those that matter: `{}: {{...}};`", self.system.type_def(id).name);
+                self.report(self.decl.name.at, format!("the fields of `{name}` have {count} combinations"), &help);
+                return Vec::new();
+            }
+            for data in combinations(&domains[indices.clone()]) {
+                let mut fields = simplest.clone();
+                fields[0].clone_from(tag);
+                fields.splice(indices.clone(), data);
+                values.push(Literal::Record(id, fields));
+            }
         }
-        Some(records.into_iter().map(|fields| Literal::Record(*id, fields)).collect())
+        values
     }
 
     /// Returns false after reporting a record with too many fields.
@@ -93,7 +122,7 @@ impl BoundResolver<'_> {
     /// The key with this index, of a record in which some field has no values. The keys go through the combinations of
     /// the fields that have values, and then count up one field that has none. The others, such as the tenant, are the
     /// same in all keys.
-    pub(super) fn nth_record(&self, index: i64, id: TypeId, fields: &[Field]) -> Option<Literal> {
+    pub(super) fn nth_record(&self, index: i128, id: TypeId, fields: &[Field]) -> Option<Literal> {
         if !self.check_size(id) {
             return None;
         }
@@ -115,7 +144,7 @@ impl BoundResolver<'_> {
         }
 
         for (at, field) in fields.iter().enumerate().filter(|(at, _)| domains[*at].is_none()) {
-            let index = if at == counted { i64::try_from(rest).ok()? } else { 0 };
+            let index = if at == counted { i128::try_from(rest).ok()? } else { 0 };
             values[at] = Some(self.nth_key(index, &field.ty)?);
         }
         Some(Literal::Record(id, values))
@@ -147,4 +176,24 @@ impl BoundResolver<'_> {
         }
         found
     }
+}
+
+fn combinations(domains: &[Values]) -> Vec<Vec<Option<Literal>>> {
+    let with = |record: &Vec<Option<Literal>>, value: &Option<Literal>| {
+        [record.as_slice(), std::slice::from_ref(value)].concat()
+    };
+    domains.iter().fold(vec![Vec::new()], |records, values| {
+        records.iter().flat_map(|record| values.iter().map(move |value| with(record, value))).collect()
+    })
+}
+
+/// The arrays whose elements are all equal, and those in which only the first or the last differs from the first value.
+fn nearly_uniform(id: TypeId, values: &Values, length: usize) -> Vec<Literal> {
+    let mut arrays: Vec<_> = values.iter().map(|value| vec![value.clone(); length]).collect();
+    for (value, index) in values.iter().skip(1).flat_map(|value| [(value, 0), (value, length - 1)]) {
+        let mut array = arrays[0].clone();
+        array[index].clone_from(value);
+        arrays.push(array);
+    }
+    arrays.into_iter().map(|elements| Literal::Record(id, elements)).collect()
 }

@@ -58,7 +58,7 @@ impl BoundResolver<'_> {
         let Type::Named(id) = self.system.identity(lookup.entity) else { return Vec::new() };
         match &self.system.type_def(*id).kind {
             TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range))
-                if range.high.abs_diff(range.low) < MAX_TIMER_KEYS =>
+                if range.high.abs_diff(range.low) < MAX_TIMER_KEYS.into() =>
             {
                 (range.low..=range.high).map(|key| Literal::Newtype(*id, Box::new(Literal::Int(key)))).collect()
             }
@@ -104,7 +104,7 @@ impl BoundResolver<'_> {
         let at = entry.subject[0].at;
         self.assumption_about(owner, &entry.subject[1])?;
         if let DomainDecl::Duration(_, millis @ 0..) = entry.domain {
-            return Some((at, millis));
+            return Some((at, millis.try_into().ok()?));
         }
         let help = format!("write `{owner}.{word}: 3s;`");
         self.report(at, format!("a {word} is one duration, which is not negative"), &help);
@@ -122,7 +122,7 @@ fn millis_from_start(operand: &Operand, start: i64) -> Option<i128> {
         Operand::Path(path) => (path.bare()?.text == "now").then_some(start.into()),
         Operand::Arithmetic(decl) if matches!(decl.operator, Arithmetic::Add | Arithmetic::Sub) => {
             let Operand::Literal(_, LiteralDecl::Duration(millis)) = decl.right else { return None };
-            decl.operator.apply(millis_from_start(&decl.left, start)?, millis.into())
+            decl.operator.apply(millis_from_start(&decl.left, start)?, millis)
         }
         _ => None,
     }

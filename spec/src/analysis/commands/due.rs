@@ -25,7 +25,7 @@ pub(super) fn due(command: &CommandDecl, decl: &DueDecl, local: &LocalScope<'_>)
     let condition = decl.condition.as_ref().map_or(Some(Expr::ALWAYS), |decl| local.condition(decl));
     local.known.learn(condition.as_ref(), true);
     local.is_deadline = true;
-    let instant = local.number(&decl.instant)?;
+    let instant = local.number(&local.only_case(&decl.instant)?)?;
     local.agree(decl.instant.location(), instant.unit, Unit::Instant)?;
     let due = Due { instant: instant.expr, condition: condition?, at: decl.at };
     match beyond_the_row(&due.instant).or_else(|| beyond_the_row(&due.condition)) {

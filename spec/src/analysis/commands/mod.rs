@@ -15,6 +15,7 @@ use super::types::fields;
 use super::value_exprs::ValueResolver;
 use super::wire_names::{WireStyles, check_distinct_wire_names};
 use crate::ast::{CommandDecl, Context, EffectDecl, OutcomeDecl};
+use crate::ir::CommandId;
 use crate::ir::{Answers, Command, EntityId, Name, Outcome, StateId, System};
 use std::collections::BTreeSet;
 
@@ -30,7 +31,7 @@ pub(super) fn commands(
     let mut commands = Vec::new();
     for decl in &context.commands {
         let before = scope.problems();
-        let command = command(decl, context, scope, styles, system, members);
+        let command = command(CommandId(commands.len()), decl, context, scope, styles, system, members);
         let outcomes = command.as_ref().map(|command| command.outcomes.len());
         let declared = decl.outcomes.len() + usize::from(decl.due.is_some());
         let sound = decl.whole && scope.problems() == before && outcomes == Some(declared);
@@ -56,6 +57,7 @@ fn touched(decl: &CommandDecl) -> impl Iterator<Item = &Name> {
 }
 
 fn command(
+    id: CommandId,
     decl: &CommandDecl,
     context: &Context,
     scope: &GlobalScope<'_>,
@@ -74,6 +76,7 @@ fn command(
     let mut local = LocalScope::world(system, scope, members);
     (local.inputs, local.row, local.elsewhere) = (Some(&named), Some(entity), Some(&elsewhere));
     local.key_input = Some(key_input);
+    local.command = Some(id);
     if !decl.whole {
         local.known.doubt();
     }

@@ -1,7 +1,7 @@
 //! The check of a `let` where it is declared.
 
-use super::LocalScope;
-use crate::ast::{Aggregate, ConditionDecl, LetDecl, Operand};
+use super::{Cases, LocalScope};
+use crate::ast::{Aggregate, CompoundForm, ConditionDecl, LetDecl, Operand, ValueDecl};
 use crate::ir::Type;
 
 impl LocalScope<'_> {
@@ -13,13 +13,30 @@ impl LocalScope<'_> {
         let mut local = self.clone();
         local.known.doubt();
         match &decl.value {
-            ConditionDecl::Operand(operand) => local.check_operand(operand),
+            condition @ (ConditionDecl::Operand(_) | ConditionDecl::Not(_)) => {
+                let resolve = &|local: &LocalScope<'_>, plain: Vec<Operand>| {
+                    local.check_operand(&plain[0]);
+                    Some(())
+                };
+                local.by_cases(
+                    vec![condition.clone().into_operand(decl.name.at)],
+                    &Cases { resolve, join: &|_, _, _, _| Some(()) },
+                );
+            }
             condition => _ = local.condition(condition),
         }
     }
 
     fn check_operand(&self, operand: &Operand) {
         match operand {
+            Operand::Compound(compound) => match &compound.form {
+                CompoundForm::Value(ValueDecl::Condition(_, condition)) => _ = self.condition(condition),
+                CompoundForm::Built(_, fields) => fields.iter().for_each(|(_, field)| self.check_operand(field)),
+                CompoundForm::Bits(..) | CompoundForm::Not(_) | CompoundForm::Typed(..) => {
+                    _ = self.number_as(operand, Some(&Type::Int));
+                }
+                _ => {}
+            },
             Operand::Literal(..) => {}
             Operand::Path(_) if self.is_now(operand) => {}
             Operand::Path(row) if row.key.is_some() && row.names.len() == 1 => _ = self.root(row),
@@ -36,7 +53,7 @@ impl LocalScope<'_> {
             | Operand::Limited(_)
             | Operand::Conversion(..)
             | Operand::Calendar(_) => {
-                self.number(operand);
+                self.number_as(operand, Some(&Type::Int));
             }
         }
     }

@@ -10,7 +10,7 @@ use crate::diagnostics::{Diagnostic, Edit};
 use crate::foreign_words;
 use crate::ir::build;
 use crate::ir::{
-    ChainOrigin, Comparison, Expr, Name, Path, Root, RustType, Slot, SpanId, Step, Type, TypeDef, TypeKind,
+    ChainOrigin, Comparison, Expr, Literal, Name, Path, Root, RustType, Slot, SpanId, Step, Type, TypeDef, TypeKind,
 };
 
 /// The most fields of two records that are compared, with those of inner records. Nesting can double them at each level.
@@ -129,7 +129,23 @@ impl LocalScope<'_> {
             return self.wrong_place(at, &message, "compare its fields one by one");
         }
 
-        Some(Expr::of_field_comparisons(op, parts, ChainOrigin::Records))
+        let Some(variants) = self.variant_data(ty) else {
+            return Some(Expr::of_field_comparisons(op, parts, ChainOrigin::Records));
+        };
+
+        // Only the fields of the variant that both have are compared.
+        let Type::Named(tags) = fields[0].ty else { return None };
+        let tag = Expr::Path(left.extended(&[Step::Field(0)]));
+        let of_variants = variants.iter().enumerate().filter(|(_, own)| !own.names.is_empty()).map(|(index, own)| {
+            let is_other = build::compare(op.negated(), tag.clone(), Expr::Literal(Literal::Variant(tags, index)));
+            let fields = Expr::of_field_comparisons(op, parts[own.indices()].to_vec(), ChainOrigin::Operator);
+            Expr::of_field_comparisons(op.negated(), vec![is_other, fields], ChainOrigin::Operator)
+        });
+        Some(Expr::of_field_comparisons(
+            op,
+            std::iter::once(parts[0].clone()).chain(of_variants).collect(),
+            ChainOrigin::Operator,
+        ))
     }
 
     fn is_scalar(&self, ty: &Type) -> bool {
@@ -142,8 +158,7 @@ impl LocalScope<'_> {
     }
 
     fn compare_numbers(&self, op: Comparison, at: SpanId, left: &Operand, right: &Operand) -> Option<Expr> {
-        let (left, right) = (self.number(left), self.number(right));
-        let (left, right) = (left?, right?);
+        let [left, right] = self.operands_as([left, right], None, &|side, expected| self.number_as(side, expected))?;
         self.agree(at, left.unit, right.unit)?;
         Some(Expr::Compare(op, Box::new(left.expr), Box::new(right.expr)))
     }

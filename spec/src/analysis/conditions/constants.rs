@@ -1,7 +1,7 @@
 //! Constants. Their type follows from the context, for example from the other operand of a comparison.
 
 use super::LocalScope;
-use crate::ast::{LiteralDecl, Operand};
+use crate::ast::{CompoundForm, Constructor, LiteralDecl, Operand, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{IntRange, Lengths, Limit, Literal, Name, RustType, SpanId, Type, TypeId, TypeKind};
@@ -20,6 +20,12 @@ impl LocalScope<'_> {
             (Operand::Conversion(name, _), _) => self.no_constant(name.at, "a computed number"),
             (Operand::Limited(limited), _) => self.no_constant(limited.number.location(), "a computed number"),
             (Operand::Calendar(call), _) => self.no_constant(call.name.at, "a computed instant"),
+            (Operand::Compound(compound), _) => match &compound.form {
+                CompoundForm::Typed(_, number @ Operand::Literal(..)) => self.literal(number, ty),
+                CompoundForm::Built(Constructor::Variant(word), fields) => self.variant_with_data(word, fields, ty),
+                _ => self.mismatch(operand, ty),
+            },
+            (Operand::Path(word), _) if self.variant_data(ty).is_some() => self.variant_with_data(word, &[], ty),
             (Operand::Record(_), _) => self.mismatch(operand, ty),
             (_, Type::Ref(entity)) => self.literal(operand, self.system.identity(*entity)),
             (Operand::Literal(at, _), _) if RustType::of(self.system, ty).is_some() => {
@@ -32,7 +38,10 @@ impl LocalScope<'_> {
                     Some(Literal::Newtype(*id, Box::new(Literal::Int(self.duration_in(operand, ty, *range)?))))
                 }
                 TypeKind::Newtype(base, limit) => {
-                    let inner = self.literal(operand, base)?;
+                    let inner = match (operand, limit) {
+                        (Operand::Literal(_, LiteralDecl::Int(value)), Limit::Range(_)) => Literal::Int(*value),
+                        _ => self.literal(operand, base)?,
+                    };
                     self.check_range(operand, &inner, limit.range())?;
                     self.check_length(operand, &inner, *id)?;
                     Some(Literal::Newtype(*id, Box::new(inner)))
@@ -40,15 +49,41 @@ impl LocalScope<'_> {
                 TypeKind::Record(_) | TypeKind::External(_) => self.mismatch(operand, ty),
             },
             (Operand::Literal(_, LiteralDecl::Bool(value)), Type::Bool) => Some(Literal::Bool(*value)),
-            (Operand::Literal(_, LiteralDecl::Int(value)), Type::Int) => Some(Literal::Int(*value)),
+            (Operand::Literal(_, LiteralDecl::Int(value)), Type::Int) => {
+                self.check_range(operand, &Literal::Int(*value), Some(IntRange::INT)).map(|()| Literal::Int(*value))
+            }
             (Operand::Literal(_, LiteralDecl::Text(value)), Type::String) => Some(Literal::Text(value.clone())),
             (Operand::Literal(at, LiteralDecl::Text(value)), Type::Timestamp) => self.timestamp(value, *at),
             _ => self.mismatch(operand, ty),
         }
     }
 
+    /// Resolves a constant variant of an enum with data.
+    fn variant_with_data(&self, word: &PathDecl, given: &[(Name, Operand)], ty: &Type) -> Option<Literal> {
+        let (Some(variants), Literal::Record(id, mut values), Some(TypeKind::Record(fields))) =
+            (self.variant_data(ty), self.system.simplest_constant(ty), self.system.underlying_kind(ty))
+        else {
+            return self.mismatch(&Operand::Path(word.clone()), ty);
+        };
+        let tag @ Literal::Variant(_, index) = self.literal(&Operand::Path(word.clone()), &fields[0].ty)? else {
+            return None;
+        };
+        values[0] = Some(tag);
+        for (position, wanted) in variants[index].indices().zip(&variants[index].names) {
+            let Some((_, value)) = given.iter().find(|(name, _)| name.text == wanted.text) else {
+                return self.wrong_place(
+                    word.first().at,
+                    &format!("`{word}` lacks its field `{wanted}`"),
+                    "give it a value",
+                );
+            };
+            values[position] = Some(self.literal(value, &fields[position].ty)?);
+        }
+        Some(Literal::Record(id, values))
+    }
+
     /// Resolves the milliseconds of a constant whose type is a duration with this range.
-    fn duration_in(&self, operand: &Operand, ty: &Type, range: IntRange) -> Option<i64> {
+    fn duration_in(&self, operand: &Operand, ty: &Type, range: IntRange) -> Option<i128> {
         match *operand {
             Operand::Literal(_, LiteralDecl::Duration(millis)) if range.contains(millis) => Some(millis),
             Operand::Literal(at, LiteralDecl::Duration(_)) => {
@@ -138,8 +173,8 @@ impl LocalScope<'_> {
                     (None, None) => self.scope.report_unknown("variant", word, &mut names()),
                     (Some(_), _) => {}
                 }
-                let wanted = &self.system.type_def(id).name;
-                if let Some(other) = path.qualifier.as_ref().filter(|it| found.is_some() && it.text != wanted.text) {
+                let wanted = self.system.type_def(id).written_name();
+                if let Some(other) = path.qualifier.as_ref().filter(|it| found.is_some() && it.text != wanted) {
                     let message = format!("expected a `{wanted}`, found `{other}::{word}`");
                     let help = format!("write `{wanted}::{word}`, or give this place the type `{other}`");
                     self.scope.report_two_readings(other.at, message, help);
@@ -153,6 +188,7 @@ impl LocalScope<'_> {
             | Operand::Conversion(..)
             | Operand::Limited(_)
             | Operand::Calendar(_)
+            | Operand::Compound(_)
             | Operand::Record(_) => None,
             Operand::Literal(at, literal) => {
                 let message = format!("expected `{}`, found {}", self.system.type_def(id).name, operand.description());

@@ -19,7 +19,7 @@ impl LocalScope<'_> {
     }
 
     /// Resolves a list or a set, with the type of its elements.
-    fn list(&self, path: &PathDecl) -> Option<(Path, Type)> {
+    pub(super) fn list(&self, path: &PathDecl) -> Option<(Path, Type)> {
         let typed = self.present_path(path)?;
         let (Type::List(element) | Type::Set(element)) = typed.ty else {
             let message = format!("`{path}` is a `{}`, which has no elements", self.type_name(&typed.ty));
@@ -29,7 +29,7 @@ impl LocalScope<'_> {
     }
 
     /// Binds an element of a list to a name. Returns the list and the inner scope.
-    fn bind_element(&self, name: &Name, list: &PathDecl) -> Option<(Path, Self)> {
+    pub(super) fn bind_element(&self, name: &Name, list: &PathDecl) -> Option<(Path, Self)> {
         self.check_bindable(name, &mut self.bound.iter().map(|(row, _)| row))?;
         let (list, ty) = self.list(list)?;
         let mut inner = self.clone();
@@ -54,10 +54,14 @@ impl LocalScope<'_> {
 
     /// Resolves `value in list` as `some x in list: x == value`.
     pub(super) fn member(&self, value: &Operand, at: SpanId, list: &PathDecl) -> Option<Expr> {
+        if let Some(elements) = self.array_elements(&Operand::Path(list.clone())) {
+            let is_it = |element| ConditionDecl::Compare(Comparison::Eq, at, element, value.clone());
+            return self.condition(&ConditionDecl::Any(elements.into_iter().map(is_it).collect()));
+        }
         let name = Name { text: "an element".to_owned(), at };
         let (list, inner) = self.bind_element(&name, list)?;
         let element = Operand::Path(PathDecl::of(vec![name]));
-        let condition = inner.compare(Comparison::Eq, at, &element, value)?;
+        let condition = inner.comparison(Comparison::Eq, at, &element, value)?;
         Some(Elements { query: ListQuery::Some, list, condition }.into())
     }
 

@@ -10,44 +10,99 @@
 use super::LocalScope;
 use super::numbers::{Number, Unit};
 use crate::analysis::ranges::Range;
-use crate::ast::{LimitedDecl, Operand, Overflow};
-use crate::ir::{Arithmetic, Expr, Literal, Type, is_narrowed_integer};
+use crate::ast::{ArithmeticDecl, LimitedDecl, Operand, Overflow};
+use crate::ir::{Arithmetic, Expr, Literal, Name, Type};
+
+/// The numbers that every integer type of Rust has.
+pub(super) const ANY_TYPE: Range = Range { low: 0, high: i8::MAX as i128 };
 
 impl LocalScope<'_> {
     /// Lets a length saturate if a `usize` receives it. In Rust it always fits.
     pub(in crate::analysis) fn fit_length(&self, number: Number, target: &Type) -> Option<Number> {
         let is_usize = self.is_rust_integer(&self.unit(target)) && self.type_name(target) == "usize";
-        if !is_usize || !number.expr.is_count() {
+        let is_length = matches!(number.unit, Unit::Any)
+            && number.expr.contains(Expr::is_count)
+            && number.range.high <= Range::INT.high;
+        if !is_usize || !(is_length || number.expr.is_count()) {
             return Some(number);
         }
         number.saturated(Range { low: Range::INT.low, ..Range::of_type(self.system, target) })
     }
 
-    /// Resolves the operation of a method. The receiver sets the limits, so an `Int` must not take the type of its factor.
-    fn exact_result(&self, operation: &Operand) -> Option<Number> {
-        let Operand::Arithmetic(decl) = operation else { return self.number(operation) };
-        let left = self.number(&decl.left)?;
-        let right = self.number(&decl.right)?;
+    /// Resolves the operands of a method. The receiver sets the limits, so an `Int` must not take the type of its factor.
+    fn method_operands(&self, decl: &ArithmeticDecl, expected: Option<&Type>) -> Option<[Number; 2]> {
+        let [left, right] =
+            self.operands_as([&decl.left, &decl.right], expected, &|side, expected| self.number_as(side, expected))?;
         if matches!(left.unit, Unit::Of(Type::Int)) {
             self.agree(decl.at, left.unit.clone(), right.unit.clone())?;
         }
-        self.combined(decl, left, right)
+        Some([left, right])
     }
 
-    pub(super) fn limited(&self, decl: &LimitedDecl) -> Option<Number> {
-        let number = self.exact_result(&decl.number)?;
+    /// Returns a product of two `u64`, which can exceed 128 bits with a sign. It is exact unless both factors exceed 2^60, where
+    /// Rust overflows, and is then at least 2^120.
+    pub(super) fn wide_product(&self, left: &Number, right: &Number) -> Option<Number> {
+        let limited = |factor: &Number| factor.clone().saturated(self.range_here(factor));
+        let [left, right] = [limited(left)?, limited(right)?];
+        let exact = left.clone().apply(Arithmetic::Mul, right.clone());
+        if exact.is_some() || left.range.low < 0 || right.range.low < 0 {
+            return exact;
+        }
+        let with_small = |small: &Number, other: &Number| {
+            small.clone().with_constant(Arithmetic::Min, 1 << 60)?.apply(Arithmetic::Mul, other.clone())
+        };
+        with_small(&left, &right)?.apply(Arithmetic::Max, with_small(&right, &left)?)
+    }
+
+    /// Resolves `value as u64` or the like, to a type of 64 bits. A number keeps its value unless its type has values beyond that.
+    fn widest_cast(&self, name: &Name, ty: &Type, value: &Operand) -> Option<Number> {
+        let number = self.number(value)?;
+        let limits = Range::of_type(self.system, ty);
+        let keeps = match &number.unit {
+            Unit::Of(own) => limits.covers(Range::of_type(self.system, own)),
+            Unit::Any => number.expr.contains(Expr::is_count),
+            Unit::SumOf(_) | Unit::Duration | Unit::Instant => true,
+        };
+        let converted = self.converted(name, ty, number)?;
+        if keeps { Some(converted) } else { self.wrapped_here(converted, limits) }
+    }
+
+    pub(super) fn limited(&self, decl: &LimitedDecl, expected: Option<&Type>) -> Option<Number> {
+        let mut number = match &decl.number {
+            Operand::Conversion(name, value) if matches!(name.as_str(), "Int" | "u64" | "usize") => {
+                return self.widest_cast(name, &self.target(name)?, value);
+            }
+            Operand::Arithmetic(operation) => {
+                let [left, right] = self.method_operands(operation, expected)?;
+                let is_too_wide =
+                    operation.operator == Arithmetic::Mul && left.range.combine(Arithmetic::Mul, right.range).is_none();
+                if is_too_wide && decl.overflow == Overflow::Wrap {
+                    let unit = self.agree(operation.at, left.unit.clone(), right.unit.clone())?;
+                    Number { unit, ..left.wrapping_product(right)? }
+                } else {
+                    self.combined(operation, left, right)?
+                }
+            }
+            other => self.number(other)?,
+        };
         let at = decl.number.location();
         if let (Unit::Any, Overflow::Saturate) = (&number.unit, decl.overflow)
             && number.expr.contains(Expr::is_count)
         {
             return number.saturated(Range { low: 0, ..Range::INT });
         }
+        // In `count.unwrap_or(0).saturating_add(1)`, one case has only constants.
+        match (&number.unit, expected) {
+            (Unit::Any, _) if ANY_TYPE.covers(number.range) => return Some(number),
+            (Unit::Any, Some(ty)) if !number.expr.contains(Expr::is_count) => number.unit = self.unit(ty),
+            _ => {}
+        }
         let (Unit::Of(ty) | Unit::SumOf(ty)) = &number.unit else {
             let message = "this is no integer with a type, so it has no limit";
             return self.wrong_place(
                 at,
                 message,
-                "compute with `+`, `-` or `*`, and limit the result with `min` or `max`",
+                "compute with `+`, `-` or `*`, and limit the result with `min` or `max`; or give it a type, as in `0u8`",
             );
         };
 
@@ -55,22 +110,59 @@ impl LocalScope<'_> {
         let name = self.type_name(ty);
         let limited = match decl.overflow {
             Overflow::Saturate => number.saturated(limits),
-            // Rust would wrap at another number.
-            Overflow::Wrap
-                if is_narrowed_integer(&name)
-                    && self.system.types.iter().any(|def| def.is_rust_integer && def.name.text == name) =>
-            {
-                None
-            }
             Overflow::Wrap => number.wrapped(limits),
         };
-        let help = "saturate, take a remainder with `%`, or choose a type of at most 32 bits";
+        let help = "saturate, or take a remainder with `%`";
         limited.or_else(|| self.wrong_place(at, &format!("`{name}` cannot wrap around"), help))
     }
 }
 
 impl Number {
-    fn saturated(mut self, limits: Range) -> Option<Self> {
+    pub(super) fn constant(value: i128) -> Self {
+        Self { expr: Expr::Literal(Literal::Int(value)), unit: Unit::Any, range: Range::only(value) }
+    }
+
+    /// Applies an operator, without a check of the units. Returns `None` if the result may need more than 128 bits.
+    pub(super) fn apply(self, operator: Arithmetic, other: Self) -> Option<Self> {
+        let range = self.range.combine(operator, other.range)?;
+        let unit = if matches!(self.unit, Unit::Any) { other.unit } else { self.unit };
+        let expr = match (&self.expr, &other.expr) {
+            (Expr::Literal(Literal::Int(left)), Expr::Literal(Literal::Int(right))) => {
+                return Some(Self { unit, ..Self::constant(operator.apply(*left, *right)?) });
+            }
+            _ => Expr::Arithmetic(operator, Box::new(self.expr), Box::new(other.expr)),
+        };
+        Some(Self { expr, unit, range })
+    }
+
+    /// Adds two numbers, of which either can be 0.
+    pub(super) fn sum(self, other: Self) -> Option<Self> {
+        match (self.range.constant(), other.range.constant()) {
+            (Some(0), _) => Some(other),
+            (_, Some(0)) => Some(self),
+            _ => self.apply(Arithmetic::Add, other),
+        }
+    }
+
+    pub(super) fn times(self, factor: i128) -> Option<Self> {
+        if factor == 1 { Some(self) } else { self.with_constant(Arithmetic::Mul, factor) }
+    }
+
+    pub(super) fn quotient(self, divisor: i128) -> Option<Self> {
+        if divisor == 1 { Some(self) } else { self.with_constant(Arithmetic::Div, divisor) }
+    }
+
+    /// Returns a number with the lowest 64 bits of a product, computed from the halves of one factor.
+    fn wrapping_product(self, other: Self) -> Option<Self> {
+        const HALF: i128 = 1 << 32;
+        let whole = Range { low: 0, high: u64::MAX.into() };
+        let [own, other] = [self.wrapped(whole)?, other.wrapped(whole)?];
+        let low = own.clone().with_constant(Arithmetic::Rem, HALF)?.apply(Arithmetic::Mul, other.clone())?;
+        let high = own.quotient(HALF)?.apply(Arithmetic::Mul, other)?.with_constant(Arithmetic::Rem, HALF)?;
+        low.sum(high.times(HALF)?)
+    }
+
+    pub(super) fn saturated(mut self, limits: Range) -> Option<Self> {
         if self.range.high > limits.high {
             self = self.with_constant(Arithmetic::Min, limits.high)?;
         }
@@ -80,7 +172,7 @@ impl Number {
         Some(self)
     }
 
-    fn wrapped(self, limits: Range) -> Option<Self> {
+    pub(super) fn wrapped(self, limits: Range) -> Option<Self> {
         let Range { low, high } = limits;
         if low <= self.range.low && self.range.high <= high {
             return Some(self);
@@ -88,7 +180,7 @@ impl Number {
         self.plus(-low)?.with_constant(Arithmetic::Rem, high - low + 1)?.plus(low)
     }
 
-    fn plus(self, constant: i128) -> Option<Self> {
+    pub(super) fn plus(self, constant: i128) -> Option<Self> {
         match constant {
             0 => Some(self),
             1.. => self.with_constant(Arithmetic::Add, constant),
@@ -96,11 +188,7 @@ impl Number {
         }
     }
 
-    /// Returns `None` if the constant is no `Int`, or the result may need more than 128 bits.
     fn with_constant(self, operator: Arithmetic, constant: i128) -> Option<Self> {
-        let constant = i64::try_from(constant).ok()?;
-        let range = self.range.combine(operator, Range::only(constant))?;
-        let expr = Expr::Arithmetic(operator, Box::new(self.expr), Box::new(Expr::Literal(Literal::Int(constant))));
-        Some(Self { expr, range, unit: self.unit })
+        self.apply(operator, Self::constant(constant))
     }
 }

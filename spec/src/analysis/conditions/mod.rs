@@ -1,18 +1,28 @@
 //! Conditions: name resolution, type checks, and proof that absent values are not read.
 
 mod bindings;
+mod bits;
+mod cases;
 mod compare;
 mod constants;
+mod coverage;
 mod elements;
+mod equality;
+mod iteration;
+mod known_ranges;
 mod limited;
 mod narrowing;
 mod numbers;
+mod parts;
 mod paths;
 mod premises;
 mod records;
+mod reduction;
 mod rows;
+mod rust_calls;
 mod time;
 
+pub(super) use cases::{Cases, Expansion, Joined};
 pub(super) use narrowing::Narrowing;
 pub(super) use numbers::Unit;
 
@@ -21,9 +31,11 @@ use super::scope::GlobalScope;
 use crate::ast::{ConditionDecl, LiteralDecl, Operand, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::ir::CommandId;
 use crate::ir::build;
 use crate::ir::{EntityId, Expr, Field, Literal, Name, Root, SpanId, StateId, System, Type};
 use crate::print::Printer;
+use std::cell::Cell;
 use std::collections::BTreeSet;
 
 /// The names that a condition can read, and the facts that hold when it is evaluated.
@@ -34,6 +46,8 @@ pub(super) struct LocalScope<'a> {
     pub(super) members: &'a Members,
     /// The inputs of the command, in a guard.
     pub(super) inputs: Option<&'a Inputs<'a>>,
+    /// The command, in a guard.
+    pub(super) command: Option<CommandId>,
     /// The entity of the addressed row (`self`), in a guard or a view filter.
     pub(super) row: Option<EntityId>,
     /// The input that addresses the row, in a guard.
@@ -48,6 +62,9 @@ pub(super) struct LocalScope<'a> {
     pub(super) elsewhere: Option<&'a BTreeSet<StateId>>,
     /// True in the instant after `due`, whose conditions follow it.
     pub(super) is_deadline: bool,
+
+    /// The number of splits into cases that are under way.
+    level: Cell<usize>,
     /// Facts from earlier conditions.
     pub(super) known: Narrowing,
 }
@@ -60,6 +77,7 @@ impl<'a> LocalScope<'a> {
             scope,
             members,
             inputs: None,
+            command: None,
             row: None,
             key_input: None,
             step: None,
@@ -67,6 +85,7 @@ impl<'a> LocalScope<'a> {
             elements: Vec::new(),
             elsewhere: None,
             is_deadline: false,
+            level: Cell::new(0),
             known: Narrowing::default(),
         }
     }
@@ -82,8 +101,8 @@ impl<'a> LocalScope<'a> {
     /// Resolves a condition. Returns `None` after reporting an error.
     pub(super) fn condition(&self, expr: &ConditionDecl) -> Option<Expr> {
         match expr {
-            ConditionDecl::Operand(operand) => self.boolean(operand),
-            ConditionDecl::Compare(op, at, left, right) => self.compare(*op, *at, left, right),
+            ConditionDecl::Operand(operand) => self.truth(operand),
+            ConditionDecl::Compare(op, at, left, right) => self.comparison(*op, *at, left, right),
             ConditionDecl::Is(path, some) => self.is(path, *some),
             ConditionDecl::In(subject, at, states) => self.is_in(subject.as_ref(), *at, states),
             ConditionDecl::Exists(at, exists) => match self.row {
@@ -125,15 +144,25 @@ impl<'a> LocalScope<'a> {
         let ConditionDecl::Compare(operator, _, left, right) = comparison else { return };
         let is_number = match left {
             Operand::Path(path) => self.is_value(path) && self.path(path).is_some_and(|it| self.is_number(&it.0.ty)),
+            Operand::Compound(_) => self.scope.quietly(|| self.is_number_in_some_case(left)),
             _ => numbers::is_computed(left) || matches!(left, Operand::Literal(_, LiteralDecl::Int(_))),
         };
         if is_number {
             let help = format!(
-                "write `!({left} {} {right})` to negate the comparison, or a subtraction such as `u8::MAX - x` to invert bits",
-                operator.symbol()
+                "write `!({left} {} {right})` to negate the comparison, or `(!{})` to invert the bits",
+                operator.symbol(),
+                left
             );
             self.scope.report_two_readings(at, format!("in Rust, this `!` would invert the bits of `{left}`"), help);
         }
+    }
+
+    fn is_number_in_some_case(&self, operand: &Operand) -> bool {
+        let cases = Cases {
+            resolve: &|local, plain| Some(local.number(&plain[0]).is_some()),
+            join: &|_, _, _, [a, b]| Some(a || b),
+        };
+        matches!(self.by_cases(vec![operand.clone()], &cases), Some(Joined::Result(true)))
     }
 
     /// Returns a printer for the expressions of this scope.
@@ -174,6 +203,7 @@ impl<'a> LocalScope<'a> {
             | Operand::Conversion(..)
             | Operand::Limited(_)
             | Operand::Calendar(_)
+            | Operand::Compound(_)
             | Operand::Record(_) => self.not_a_condition(operand.location()),
             Operand::Path(path) => {
                 let typed = self.present_path(path)?;

@@ -163,6 +163,16 @@ impl Narrowing {
         }
     }
 
+    /// Lists the conditions so far, each with its value.
+    pub(super) fn premises(&self) -> impl Iterator<Item = (&Expr, bool)> {
+        self.premises.all()
+    }
+
+    /// Lists the conditions whose value follows from several of those together.
+    pub(super) fn conclusions(&self) -> Vec<(&Expr, bool)> {
+        self.premises.conclusions()
+    }
+
     fn row(&mut self, root: &Root) -> &mut RowNarrowing {
         self.rows.entry(root.clone()).or_default()
     }

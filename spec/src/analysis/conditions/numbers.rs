@@ -3,13 +3,15 @@
 use super::LocalScope;
 use super::paths::TypedPath;
 use crate::analysis::ranges::Range;
-use crate::ast::{Aggregate, AggregateDecl, ArithmeticDecl, LiteralDecl, Operand};
+use crate::analysis::types::type_of;
+use crate::ast::{Aggregate, AggregateDecl, ArithmeticDecl, BitOperator, Compound, CompoundForm, LiteralDecl, Operand};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{Arithmetic, Expr, Literal, Name, Path, SpanId, Time, Type, TypeDef, TypeId};
 use selvedge_instant::Instant;
 
 /// A resolved number.
+#[derive(Clone)]
 pub(in crate::analysis) struct Number {
     pub(in crate::analysis) expr: Expr,
     pub(in crate::analysis) unit: Unit,
@@ -41,13 +43,97 @@ pub(super) fn is_computed(operand: &Operand) -> bool {
             | Operand::Conversion(..)
             | Operand::Aggregate(_)
             | Operand::Calendar(_)
+    ) || matches!(
+        operand.form(),
+        Some(
+            CompoundForm::Bits(..)
+                | CompoundForm::Not(_)
+                | CompoundForm::Typed(..)
+                | CompoundForm::Distance(_)
+                | CompoundForm::Position(_)
+        )
     )
 }
 
+/// Returns true for a number of constants, which takes its type from its surroundings.
+fn is_untyped(operand: &Operand) -> bool {
+    match (operand, operand.form()) {
+        (Operand::Literal(..), _) => true,
+        (Operand::Arithmetic(it), _) => is_untyped(&it.left) && is_untyped(&it.right),
+        (_, Some(CompoundForm::Bits(BitOperator::Each(_), left, right))) => is_untyped(left) && is_untyped(right),
+        (_, Some(CompoundForm::Bits(_, inner, _) | CompoundForm::Not(inner))) => is_untyped(inner),
+        _ => false,
+    }
+}
+
+/// Resolves an operand for an expected type.
+type ResolveAs<'r> = &'r dyn Fn(&Operand, Option<&Type>) -> Option<Number>;
+
 impl LocalScope<'_> {
-    /// Resolves an operand as a number.
+    /// Resolves a plain operand as a number.
     pub(in crate::analysis) fn number(&self, operand: &Operand) -> Option<Number> {
+        self.number_as(operand, None)
+    }
+
+    /// Resolves two operands that have one type. That of either is expected of the other.
+    pub(super) fn operands_as(
+        &self,
+        sides: [&Operand; 2],
+        expected: Option<&Type>,
+        resolve: ResolveAs<'_>,
+    ) -> Option<[Number; 2]> {
+        let leader = usize::from(is_untyped(sides[0]));
+        let first = resolve(sides[leader], expected);
+        let second = resolve(
+            sides[1 - leader],
+            match &first {
+                Some(Number { unit: Unit::Of(ty) | Unit::SumOf(ty), .. }) => Some(ty),
+                Some(count) if count.expr.contains(Expr::is_count) => expected.or(Some(&Type::Int)),
+                _ => expected,
+            },
+        );
+        Some(if leader == 0 { [first?, second?] } else { [second?, first?] })
+    }
+
+    fn compound_number(
+        &self,
+        operand: &Operand,
+        Compound { at, form }: &Compound,
+        expected: Option<&Type>,
+    ) -> Option<Number> {
+        match form {
+            CompoundForm::Bits(BitOperator::Each(operation), left, right) => {
+                self.bitwise(*at, *operation, [left, right], expected)
+            }
+            CompoundForm::Bits(shift, left, Operand::Literal(_, LiteralDecl::Int(by))) => {
+                self.shifted(*at, *shift, left, *by, expected)
+            }
+            CompoundForm::Not(inner) => self.inverted(inner, expected),
+            CompoundForm::Distance(inner) => {
+                // Rust gives it the unsigned type of that width. Without a type it takes that of its surroundings.
+                let number = self.number(inner)?;
+                let is_signed = self.limits_of(&number.unit).is_some_and(|limits| limits.low < 0);
+                Some(if is_signed { Number { unit: Unit::Any, ..number } } else { number })
+            }
+            CompoundForm::Position(name) => self.position(name),
+            CompoundForm::Item { .. } => self.item_number(operand),
+            CompoundForm::Typed(written, inner) => {
+                let ty = self.scope.resolve_again(|| type_of(&written.ty, self.scope))?;
+                if matches!(inner, Operand::Literal(..)) {
+                    self.literal(inner, &ty)?;
+                }
+                let number = self.number_as(inner, Some(&ty))?;
+                self.agree(*at, number.unit.clone(), self.unit(&ty))?;
+                Some(Number { unit: self.unit(&ty), ..number })
+            }
+            _ => self.no_number(*at, &operand.description()),
+        }
+    }
+
+    /// Resolves a number whose constants have the `expected` type, if nothing else in it has one.
+    pub(in crate::analysis) fn number_as(&self, operand: &Operand, expected: Option<&Type>) -> Option<Number> {
         match operand {
+            Operand::Compound(compound) => self.compound_number(operand, compound, expected),
             Operand::Literal(_, LiteralDecl::Int(value)) => {
                 let range = Range::only(*value);
                 Some(Number { expr: Expr::Literal(Literal::Int(*value)), unit: Unit::Any, range })
@@ -68,10 +154,12 @@ impl LocalScope<'_> {
                 if self.is_instant(&ty) {
                     return Some(Time::Millis(Box::new(Expr::Path(typed.path))).into());
                 }
-                if ty == Type::Bool && self.scope.is_machine() {
-                    let help =
-                        "give it the type `newtype Bit(u8 in 0..=1);`, or write a transition for each of its values";
-                    return self.wrong_place(typed.at, "a `bool` is not a number, and converts to none", help);
+                if ty == Type::Bool {
+                    return self.wrong_place(
+                        typed.at,
+                        "a `bool` is not a number",
+                        &format!("convert it: `{path} as u8`"),
+                    );
                 }
                 if !self.is_number(&ty) {
                     return self.no_number(typed.at, &format!("`{}`", self.type_name(&ty)));
@@ -96,8 +184,8 @@ impl LocalScope<'_> {
                 };
                 Some(Number { expr, unit, range: Range::INT })
             }
-            Operand::Arithmetic(arithmetic) => self.arithmetic(arithmetic),
-            Operand::Limited(limited) => self.limited(limited),
+            Operand::Arithmetic(arithmetic) => self.arithmetic(arithmetic, expected),
+            Operand::Limited(limited) => self.limited(limited, expected),
             Operand::Conversion(name, list) if name.text == "len" && !self.scope.types.contains("len") => {
                 Some(Number { expr: self.length(name.at, list)?, unit: Unit::Any, range: Range::INT })
             }
@@ -121,9 +209,10 @@ impl LocalScope<'_> {
         None
     }
 
-    fn arithmetic(&self, decl: &ArithmeticDecl) -> Option<Number> {
-        let (left, right) = (self.number(&decl.left), self.number(&decl.right));
-        self.combined(decl, left?, right?)
+    fn arithmetic(&self, decl: &ArithmeticDecl, expected: Option<&Type>) -> Option<Number> {
+        let [left, right] =
+            self.operands_as([&decl.left, &decl.right], expected, &|side, expected| self.number_as(side, expected))?;
+        self.combined(decl, left, right)
     }
 
     /// Applies an operator to its resolved operands.
@@ -134,13 +223,19 @@ impl LocalScope<'_> {
                 right = self.divisor(decl, right)?;
                 left.unit.clone()
             }
-            Arithmetic::Mul => self.product(decl.at, left.unit.clone(), right.unit)?,
-            Arithmetic::Add | Arithmetic::Sub | Arithmetic::Min | Arithmetic::Max => {
-                self.agree(decl.at, left.unit.clone(), right.unit)?
+            Arithmetic::Mul => self.product(decl.at, left.unit.clone(), right.unit.clone())?,
+            Arithmetic::Add | Arithmetic::Sub | Arithmetic::Min | Arithmetic::Max | Arithmetic::Bits(..) => {
+                self.agree(decl.at, left.unit.clone(), right.unit.clone())?
             }
         };
         if matches!(decl.operator, Arithmetic::Div | Arithmetic::Rem) && !decl.is_euclidean && left.range.low < 0 {
             self.refuse_negative_dividend(decl, &left);
+        }
+        if decl.operator == Arithmetic::Mul
+            && left.range.combine(Arithmetic::Mul, right.range).is_none()
+            && let Some(product) = self.wide_product(&left, &right)
+        {
+            return Some(Number { unit, ..product });
         }
         let Some(range) = left.range.combine(decl.operator, right.range) else {
             let message = "this number may need more than 128 bits";
@@ -148,7 +243,7 @@ impl LocalScope<'_> {
             self.report(problem.help("compute with newtypes that have a range: `newtype Amount(Int in 0..=1000000);`"));
             return None;
         };
-        let expr = match (i64::try_from(range.low).ok().filter(|_| range.low == range.high), &unit) {
+        let expr = match (range.constant(), &unit) {
             (Some(millis), Unit::Duration) => self.duration(millis),
             (Some(value), Unit::Any | Unit::SumOf(_) | Unit::Of(_)) => Expr::Literal(Literal::Int(value)),
             _ => Expr::Arithmetic(decl.operator, Box::new(left.expr), Box::new(right.expr)),
@@ -158,7 +253,9 @@ impl LocalScope<'_> {
 
     /// Refuses `/` and `%` unless the types or the conditions before them exclude a negative dividend.
     fn refuse_negative_dividend(&self, decl: &ArithmeticDecl, dividend: &Number) {
-        if !self.printer().may_be_negative(&dividend.expr, &|number, low| self.known.least(number, low)) {
+        if !self.printer().may_be_negative(&dividend.expr, &|number, low| self.known.least(number, low))
+            || self.range_here(dividend).low >= 0
+        {
             return;
         }
 
@@ -176,6 +273,18 @@ impl LocalScope<'_> {
         self.scope.report_two_readings(decl.at, message, help);
     }
 
+    /// Checks the divisors in a plain operand that is evaluated here, and used only later or never.
+    pub(super) fn check_divisors(&self, operand: &Operand) -> Option<()> {
+        if let Operand::Arithmetic(decl) = operand
+            && matches!(decl.operator, Arithmetic::Div | Arithmetic::Rem)
+            && let Some(divisor) = self.scope.quietly(|| self.number(&decl.right))
+            && !divisor.unit.is_time()
+        {
+            self.divisor(decl, divisor)?;
+        }
+        operand.clone().children().eager.into_iter().try_for_each(|part| self.check_divisors(part))
+    }
+
     /// Checks that a divisor is positive, by its type or by the conditions before it. One that is no constant becomes
     /// `max(divisor, 1)`: that is the same number, and the quotient stays defined for tools that ignore the conditions.
     fn divisor(&self, decl: &ArithmeticDecl, divisor: Number) -> Option<Number> {
@@ -190,7 +299,7 @@ impl LocalScope<'_> {
         }
 
         let low = if divisor.expr.is_count() { 0 } else { divisor.range.low };
-        if !self.known.is_positive(&divisor.expr, low) {
+        if !self.known.is_positive(&divisor.expr, low) && self.range_here(&divisor).low < 1 {
             let found = if low < 0 { "zero or negative" } else { "zero" };
             let help = format!("require `{} > 0` before it", decl.right);
             return self.wrong_place(decl.at, &format!("this divides by a number that may be {found}"), &help);
@@ -261,8 +370,12 @@ impl LocalScope<'_> {
     fn conversion(&self, name: &Name, inner: &Operand) -> Option<Number> {
         let ty = self.target(name)?;
         let inner = self.number(inner)?;
-        let id: Option<TypeId> = if let Type::Named(id) = ty { Some(id) } else { None };
-        let unit = self.unit(&ty);
+        self.converted(name, &ty, inner)
+    }
+
+    pub(super) fn converted(&self, name: &Name, ty: &Type, inner: Number) -> Option<Number> {
+        let id: Option<TypeId> = if let Type::Named(id) = *ty { Some(id) } else { None };
+        let unit = self.unit(ty);
         // `Int(duration)` counts milliseconds. No other conversion makes or drops a unit of time.
         if (unit.is_time() || inner.unit.is_time())
             && !matches!((&unit, &inner.unit), (Unit::Duration | Unit::Of(Type::Int), Unit::Duration))
@@ -291,7 +404,7 @@ impl LocalScope<'_> {
     }
 
     /// The type of a conversion.
-    fn target(&self, name: &Name) -> Option<Type> {
+    pub(super) fn target(&self, name: &Name) -> Option<Type> {
         if name.text == "Int" {
             return Some(Type::Int);
         }

@@ -7,6 +7,7 @@ use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit, TokenEdge};
 use crate::foreign_words;
 use crate::ir::{EntityId, Expr, Field, Lookup, Name, Path, Root, Slot, SpanId, Step, Type, TypeKind};
+use crate::ir::{TypeOrigin, VariantData};
 use crate::spelling::nearest;
 
 /// A resolved path with its type and the location of its last name.
@@ -80,6 +81,7 @@ impl<'a> LocalScope<'a> {
     /// Resolves `Entity[key]`. If the key is that of the addressed row, the result is the addressed row.
     pub(in crate::analysis) fn lookup(&self, entity: &Name, key: &Operand) -> Option<(Root, EntityId)> {
         let id = self.scope.entity(entity)?;
+        let key = &self.only_case(key)?;
         let Operand::Path(path) = key else { return self.lookup_value(id, key, entity.at) };
         let is_enum = matches!(self.system.underlying_kind(self.system.identity(id)), Some(TypeKind::Enum(_)));
         if is_enum && !self.is_value(path) {
@@ -225,7 +227,16 @@ impl<'a> LocalScope<'a> {
         names: &[Name],
     ) -> Option<(TypedPath, bool)> {
         let (mut ty, mut optional, mut at) = (&start.ty, start.optional, names[0].at);
-        for name in &names[1..] {
+        let mut rest = names[1..].iter();
+        while let Some(name) = rest.next() {
+            // The checker writes `check.Parity.0` in the invariants that it infers.
+            let is_variant =
+                self.scope.is_only_checked() && name.text != TypeOrigin::TAG && self.variant_data(ty).is_some();
+            let name = &if is_variant && let Some(own) = rest.next() {
+                VariantData::field_name(name, own)
+            } else {
+                name.clone()
+            };
             if optional && !self.known.is_some(&path) {
                 return self.may_be_absent(&read, at);
             }

@@ -26,6 +26,10 @@ impl Premises {
         }
     }
 
+    pub(super) fn all(&self) -> impl Iterator<Item = (&Expr, bool)> {
+        self.earlier.iter().chain(&self.here).map(|premise| (&premise.0, premise.1))
+    }
+
     /// Moves all premises into the scope of a new variable.
     pub(super) fn enter(&mut self, binder: Binder) {
         let all = self.earlier.iter().chain(&self.here);
@@ -115,7 +119,7 @@ impl Premises {
 
 fn constant(number: &Expr) -> Option<i128> {
     let Expr::Literal(literal) = number else { return None };
-    integer(literal).map(i128::from)
+    integer(literal)
 }
 
 /// A conversion leaves a number as it is.

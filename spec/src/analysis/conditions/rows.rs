@@ -63,7 +63,7 @@ impl LocalScope<'_> {
         self.wrong_place(decl.at, "this is a number, not a condition", "compare it: `... == ...`")
     }
 
-    pub(super) fn wrong_place<T>(&self, at: SpanId, message: &str, help: &str) -> Option<T> {
+    pub(in crate::analysis) fn wrong_place<T>(&self, at: SpanId, message: &str, help: &str) -> Option<T> {
         self.report(Diagnostic::new(Code::TypeMismatch, at, message).help(help));
         None
     }

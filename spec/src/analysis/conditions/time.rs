@@ -59,7 +59,7 @@ impl LocalScope<'_> {
     }
 
     /// A constant `Duration`.
-    pub(super) fn duration(&self, millis: i64) -> Expr {
+    pub(super) fn duration(&self, millis: i128) -> Expr {
         Expr::Literal(Literal::Newtype(self.scope.duration(), Box::new(Literal::Int(millis))))
     }
 

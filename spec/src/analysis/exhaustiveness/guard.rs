@@ -19,7 +19,7 @@ pub(super) enum CaseGuard<'e> {
 pub(super) enum CaseOperand<'e> {
     Literal(&'e Literal),
     /// `None` for a value that no case has, such as a field of the absent row.
-    Variable(Option<usize>),
+    GuardVariable(Option<usize>),
 }
 
 impl CaseAnalysis<'_, '_> {
@@ -47,7 +47,8 @@ impl CaseAnalysis<'_, '_> {
             Expr::Implies(premise, conclusion) => {
                 CaseGuard::Any(vec![not(self.guard(premise)), self.guard(conclusion)])
             }
-            Expr::Gone
+            Expr::Position(_)
+            | Expr::Gone
             | Expr::Count(_)
             | Expr::Sum(..)
             | Expr::Arithmetic(..)
@@ -60,7 +61,7 @@ impl CaseAnalysis<'_, '_> {
     fn operand<'e>(&self, expr: &'e Expr) -> CaseOperand<'e> {
         match expr {
             Expr::Literal(literal) => CaseOperand::Literal(literal),
-            _ => CaseOperand::Variable(self.position(expr)),
+            _ => CaseOperand::GuardVariable(self.position(expr)),
         }
     }
 
@@ -92,18 +93,18 @@ impl CaseAnalysis<'_, '_> {
 
     /// The value of an operand that is an integer, also beyond 64 bits.
     fn integer(&self, operand: &CaseOperand<'_>) -> Option<i128> {
-        if let CaseOperand::Variable(Some(at)) = operand
+        if let CaseOperand::GuardVariable(Some(at)) = operand
             && let Datum::Wide(number) = self.variables[*at].datum()
         {
             return Some(*number);
         }
-        if let Literal::Int(number) = self.value(operand)?.base() { Some((*number).into()) } else { None }
+        if let Literal::Int(number) = self.value(operand)?.base() { Some(*number) } else { None }
     }
 
     fn value<'e>(&'e self, operand: &CaseOperand<'e>) -> Option<&'e Literal> {
         match *operand {
             CaseOperand::Literal(literal) => Some(literal),
-            CaseOperand::Variable(at) => match self.variables[at?].datum() {
+            CaseOperand::GuardVariable(at) => match self.variables[at?].datum() {
                 Datum::Value(literal) => Some(literal),
                 _ => None,
             },

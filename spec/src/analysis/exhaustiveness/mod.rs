@@ -56,13 +56,13 @@ enum Datum {
 }
 
 /// A variable with its samples and the index of the current one.
-struct Variable<'r> {
+struct GuardVariable<'r> {
     read: Read<'r>,
     data: Vec<Datum>,
     current: usize,
 }
 
-impl Variable<'_> {
+impl GuardVariable<'_> {
     fn datum(&self) -> &Datum {
         &self.data[self.current]
     }
@@ -85,7 +85,7 @@ pub(super) struct CaseAnalysis<'s, 'r> {
     /// The variables and comparisons of the candidates. Those of other states would only multiply the cases.
     read_here: Variables<'r>,
     /// The variables, with outer paths before inner ones.
-    variables: Vec<Variable<'r>>,
+    variables: Vec<GuardVariable<'r>>,
 }
 
 /// The guards distinguish more cases than can be examined.
@@ -119,7 +119,7 @@ impl<'s, 'r> CaseAnalysis<'s, 'r> {
                 continue;
             }
             let data = cases.data(read);
-            cases.variables.push(Variable { read, data, current: 0 });
+            cases.variables.push(GuardVariable { read, data, current: 0 });
         }
         cases
     }
@@ -167,7 +167,7 @@ impl<'s, 'r> CaseAnalysis<'s, 'r> {
     /// The boundaries between relevant values. `None` if only the presence is tested.
     fn boundaries(&self, read: Read<'r>) -> Option<Boundaries<'r>> {
         let ComparisonGroup { constants, members, is_ordered } = self.read_here.comparison_group(read)?;
-        let mut ends: Vec<i64> = Vec::new();
+        let mut ends: Vec<i128> = Vec::new();
         members.iter().for_each(|member| ends.extend(values::ends(&self.known(*member))));
         Some(Boundaries { constants, ends, size: members.len(), is_ordered })
     }
@@ -180,7 +180,7 @@ impl<'s, 'r> CaseAnalysis<'s, 'r> {
                 let field = path_field(self.system, self.command, None, path);
                 values::possible(self.system, &field.ty, self.certain(path).value)
             }
-            Read::Number(number) if number.is_count() => Known::Int(IntSet { ranges: vec![(0, i64::MAX)] }),
+            Read::Number(number) if number.is_count() => Known::Int(IntSet { ranges: vec![(0, i64::MAX.into())] }),
             Read::Number(_) | Read::Row(_) | Read::Truth(_) => Known::Any,
         }
     }
@@ -231,7 +231,7 @@ impl<'s, 'r> CaseAnalysis<'s, 'r> {
                 None => {}
             }
             // The next case: as in counting, a variable that starts again carries over to the one before it.
-            self.variables.iter_mut().rev().any(Variable::advance);
+            self.variables.iter_mut().rev().any(GuardVariable::advance);
         }
         Ok(self.answering(answers, unanswered))
     }

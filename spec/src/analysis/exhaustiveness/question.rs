@@ -23,7 +23,7 @@ pub fn guard_may_hold(system: &System, command: &Command, place: Option<StateId>
 /// computed numbers beyond 64 bits.
 fn escapes_samples(system: &System, command: &Command, guard: &Expr) -> bool {
     // Each variable needs room for a sample between a constant and the end of the integers.
-    const ROOM: u64 = 1 << 20;
+    const ROOM: u128 = 1 << 20;
     let is_computed = |side: &Expr| matches!(side, Expr::Arithmetic(..));
     let is_extreme =
         |side: &Expr| matches!(side, Expr::Literal(Literal::Int(n)) if n.unsigned_abs() > (1 << 63) - ROOM);

@@ -121,6 +121,7 @@ impl<'r> GuardReads<'r> {
             | Expr::Compare(..)
             | Expr::In(..)
             | Expr::Exists(..)
+            | Expr::Position(_)
             | Expr::Gone
             | Expr::Not(_)
             | Expr::All(_)

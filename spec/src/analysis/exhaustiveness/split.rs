@@ -63,7 +63,7 @@ impl<'a> PartialCase<'a, '_, '_> {
 
 /// The variables of a guard that combines no others.
 fn variables(test: &CaseGuard<'_>) -> impl Iterator<Item = usize> {
-    let variable = |operand: &CaseOperand<'_>| if let CaseOperand::Variable(at) = operand { *at } else { None };
+    let variable = |operand: &CaseOperand<'_>| if let CaseOperand::GuardVariable(at) = operand { *at } else { None };
     let both = match test {
         CaseGuard::Compare(_, left, right) => [variable(left), variable(right)],
         CaseGuard::Present(at) | CaseGuard::In(at, _) => [Some(*at), None],

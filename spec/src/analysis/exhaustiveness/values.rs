@@ -9,7 +9,7 @@ pub(super) struct Boundaries<'m> {
     /// The constants of the comparison group, sorted and without duplicates.
     pub(super) constants: Vec<&'m Literal>,
     /// The ends of the known ranges in the comparison group.
-    pub(super) ends: Vec<i64>,
+    pub(super) ends: Vec<i128>,
     /// The number of variables in the comparison group.
     pub(super) size: usize,
     /// True if the samples must realise every order of the variables, and not only every equality.
@@ -31,10 +31,10 @@ pub(super) fn possible(system: &System, ty: &Type, known: Known) -> Known {
     }
 }
 
-/// The ends of a known range, without those that it shares with all 64-bit integers.
-pub(super) fn ends(known: &Known) -> impl Iterator<Item = i64> {
+/// The ends of a known range, without those that it shares with `Int`.
+pub(super) fn ends(known: &Known) -> impl Iterator<Item = i128> {
     let ranges = if let Known::Int(set) = known { &set.ranges[..] } else { &[] };
-    let ends = ranges.iter().flat_map(|(low, high)| [(*low, i64::MIN), (*high, i64::MAX)]);
+    let ends = ranges.iter().flat_map(|(low, high)| [(*low, IntRange::INT.low), (*high, IntRange::INT.high)]);
     ends.filter(|(end, of_type)| end != of_type).map(|(end, _)| end)
 }
 
@@ -66,11 +66,12 @@ fn allows(known: &Known, value: bool) -> bool {
     !matches!(known, Known::Bool(only) if *only != value)
 }
 
-/// The samples of an integer that are possible and have 64 bits.
+/// The samples of an integer that are possible.
 fn integers(boundaries: &Boundaries<'_>, known: &Known) -> Vec<Literal> {
-    let numbers = all_integers(boundaries).into_iter().filter_map(|number| i64::try_from(number).ok());
-    let possible = numbers.filter(|number| !matches!(known, Known::Int(set) if !set.contains(*number)));
-    possible.map(Literal::Int).collect()
+    let is_possible = |number: &i128| {
+        if let Known::Int(set) = known { set.contains(*number) } else { IntRange::INT.contains(*number) }
+    };
+    all_integers(boundaries).into_iter().filter(is_possible).map(Literal::Int).collect()
 }
 
 /// The samples beyond 64 bits, which only a computed number can have. There are some if a boundary is close to an end
@@ -81,13 +82,10 @@ pub(super) fn wide_integers(boundaries: &Boundaries<'_>) -> Vec<i128> {
 
 /// Each constant, each end, and values between them.
 fn all_integers(boundaries: &Boundaries<'_>) -> Vec<i128> {
-    let constant = |literal: &&Literal| if let Literal::Int(value) = literal { Some(i128::from(*value)) } else { None };
+    let constant = |literal: &&Literal| if let Literal::Int(value) = literal { Some(*value) } else { None };
     let constants: Vec<i128> = boundaries.constants.iter().filter_map(constant).collect();
     if boundaries.is_ordered || !boundaries.ends.is_empty() {
-        samples_around(
-            constants.into_iter().chain(boundaries.ends.iter().copied().map(i128::from)).collect(),
-            boundaries.size,
-        )
+        samples_around(constants.into_iter().chain(boundaries.ends.iter().copied()).collect(), boundaries.size)
     } else {
         let fresh = (0..).filter(|number| !constants.contains(number)).take(boundaries.size);
         fresh.chain(constants.iter().copied()).collect()

@@ -48,7 +48,7 @@ impl Witness<'_, '_> {
             (Read::Truth(_), Datum::Value(Literal::Bool(true))) => write!(f, "`{name}`"),
             (Read::Truth(_), _) => write!(f, "not `{name}`"),
             (Read::Number(number), Datum::Value(Literal::Int(millis))) if number.is_instant() => {
-                write!(f, "{name} = \"{}\"", Instant::from_millis((*millis).into()))
+                write!(f, "{name} = \"{}\"", Instant::from_millis(*millis))
             }
             (_, Datum::Value(value)) => write!(f, "{name} = {}", printer.literal(value)),
             (_, Datum::Wide(number)) => write!(f, "{name} = {number}"),

@@ -20,6 +20,7 @@ use crate::ast::Context;
 use crate::ir::{
     Command, CommandId, Effect, EntityId, Fact, Facts, Field, FieldId, Known, Presence, RelatedChange, StateId, System,
 };
+use crate::storage::record_fields;
 pub(super) use first_rows::assume_first_rows;
 pub(super) use old_rows::ABSENT_IN_OLD_ROWS;
 use refine::AbstractState;
@@ -100,12 +101,24 @@ fn run_to_fixpoint(
         let own = commands.iter().flat_map(|id| successors(system, *id, &reads[id.0], place));
         let others = also.iter().filter_map(|(id, also)| transfer::related_change(system, *id, also, place));
         for (target, facts) in own.chain(others).collect::<Vec<_>>() {
-            let facts = old_rows::without_presence(facts, lacking);
+            let mut facts = old_rows::without_presence(facts, lacking);
+            forget_composites(system, &system.entity(entity).fields, &mut facts.fields);
             if transfer::join_into(&mut system.entities[entity.0].facts[target.0], facts) {
                 changed.insert(target);
             }
         }
         next = changed.pop_first().map(Some);
+    }
+}
+
+/// Forgets what is known inside arrays and enums with data, because no decoder or schema checks it.
+fn forget_composites(system: &System, fields: &[Field], facts: &mut [Fact]) {
+    for (field, fact) in fields.iter().zip(facts) {
+        match &mut fact.value {
+            value if system.is_composite(&field.ty) => *value = Known::Any,
+            Known::Record(inner) => forget_composites(system, record_fields(system, &field.ty), inner),
+            Known::Any | Known::Bool(_) | Known::Int(_) | Known::Enum(_) => {}
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Refines facts by a guard that is true or false.
 
 use super::{absent, unknown};
+use crate::ir::range;
 use crate::ir::{
     Command, Comparison, EntityId, Expr, Fact, Field, IntSet, Known, Literal, Path, Presence, Root, Slot, StateId,
     Step, System, Type, TypeKind,
@@ -74,8 +75,15 @@ impl<'s> AbstractState<'s> {
         if together { all } else { either }
     }
 
+    fn is_wide(&self, path: &Path) -> bool {
+        let is_own = matches!(path.root, Root::Row | Root::Input);
+        is_own && range(self.system, &super::path_field(self.system, self.command, None, path).ty).high > IntSet::HIGH
+    }
+
     fn compare(self, op: Comparison, left: &Expr, right: &Expr) -> Option<Self> {
         match (left, right) {
+            // A set of integers has only values of `Int`.
+            (Expr::Path(path), _) | (_, Expr::Path(path)) if self.is_wide(path) => Some(self),
             (Expr::Path(path), Expr::Literal(literal)) => {
                 let known = self.comparing(op, literal);
                 self.narrow(path, &known)

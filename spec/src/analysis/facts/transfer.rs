@@ -69,10 +69,17 @@ fn source(source: &ValueExpr, read: &impl Fn(&Path) -> Fact) -> Fact {
         ValueExpr::Literal(literal) => Fact { presence: Presence::Present, value: literal_value(literal) },
         ValueExpr::Path(path) => read(path),
         // Only the field's type limits a computed number, so that the analysis ends.
-        ValueExpr::Number(_) | ValueExpr::List(..) => Fact { presence: Presence::Present, value: Known::Any },
+        ValueExpr::Number(_) | ValueExpr::Retained(_) | ValueExpr::List(..) => {
+            Fact { presence: Presence::Present, value: Known::Any }
+        }
         ValueExpr::Record(_, sources) => {
             let fields = sources.iter().map(|inner| self::source(inner, read)).collect();
             Fact { presence: Presence::Present, value: Known::Record(fields) }
+        }
+        ValueExpr::If(choice) => {
+            let [mut fact, other] = choice.branches().map(|branch| self::source(branch, read));
+            join(&mut fact, &other);
+            fact
         }
         ValueExpr::Absent => absent(),
     }

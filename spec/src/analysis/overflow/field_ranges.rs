@@ -118,7 +118,8 @@ impl<'s> FieldRanges<'s> {
                     self.add_value(field, value, source);
                 }
             }
-            ValueExpr::Number(_) | ValueExpr::List(..) | ValueExpr::Absent => {}
+            ValueExpr::If(choice) => choice.branches().into_iter().for_each(|it| self.add_value(field, it, source)),
+            ValueExpr::Number(_) | ValueExpr::List(..) | ValueExpr::Retained(_) | ValueExpr::Absent => {}
         }
     }
 }

@@ -4,7 +4,7 @@ use crate::ir::{Arithmetic, Expr, Literal};
 use crate::linear::Linear;
 
 /// The integer of a constant.
-pub(in crate::analysis) fn integer(literal: &Literal) -> Option<i64> {
+pub(in crate::analysis) fn integer(literal: &Literal) -> Option<i128> {
     match literal {
         Literal::Int(value) => Some(*value),
         Literal::Newtype(_, inner) => integer(inner),
@@ -15,7 +15,7 @@ pub(in crate::analysis) fn integer(literal: &Literal) -> Option<i64> {
 /// The linear form of a number. `None` if a factor would need more than 128 bits.
 pub(super) fn linear_form(number: &Expr) -> Option<Linear<Expr>> {
     match number {
-        Expr::Literal(literal) => Some(Linear::constant(integer(literal)?.into())),
+        Expr::Literal(literal) => Some(Linear::constant(integer(literal)?)),
         Expr::Convert(_, inner) => linear_form(inner),
         Expr::Arithmetic(Arithmetic::Add, left, right) => linear_form(left)?.plus(&linear_form(right)?),
         Expr::Arithmetic(Arithmetic::Sub, left, right) => linear_form(left)?.minus(&linear_form(right)?),

@@ -33,6 +33,9 @@ fn length<'s>(value: &ValueExpr, known: &dyn Fn() -> Option<Relations<'s>>) -> i
         ValueExpr::Path(list) if added > 0 => {
             known().map_or(0, |known| known.range(&Elements::length(list.clone()).into()).high + added)
         }
+        ValueExpr::Retained(retained) if added > 0 => {
+            known().map_or(0, |known| known.range(&Elements::length(retained.kept().list.clone()).into()).high + added)
+        }
         _ => added,
     }
 }

@@ -6,33 +6,45 @@ use super::linear::{integer, linear_form};
 use crate::analysis::facts::path_field;
 use crate::analysis::ranges::Range;
 use crate::ir::{
-    Arithmetic, Command, Comparison, Elements, EntityId, Expr, Field, Literal, OutcomeId, Root, Step, System, Time,
-    Type,
+    Arithmetic, Command, Comparison, Elements, EntityId, Expr, Field, Literal, OutcomeId, Path, Root, Step, System,
+    Time, Type,
 };
 use crate::linear::Linear;
 use crate::storage::record_fields;
 use selvedge_core::ir::Binder;
 use selvedge_core::sort::sort;
+use std::rc::Rc;
 
 /// The number of relations that a proof combines at most.
 const MAX_STEPS: usize = 2;
 
+/// The most distinctions of cases within each other. Each reads its parts twice.
+const MAX_SPLITS: usize = 4;
+
 /// Gives the range of the values that are read from a field, besides its type.
 pub(super) type ReadRanges<'s> = &'s dyn Fn(&Field) -> Range;
 
+/// The place where the conditions are evaluated.
+#[derive(Clone, Copy)]
+enum Surroundings<'s> {
+    /// A command, for one state of the addressed row.
+    Step { command: &'s Command, place: StateOrAbsent, read: Option<ReadRanges<'s>> },
+    /// Any condition. The function gives the type at a path.
+    Anywhere(&'s dyn Fn(&Path) -> Option<&'s Type>),
+}
+
 /// Linear expressions that are at least 0 where an outcome answers.
 #[derive(Clone)]
-pub(super) struct Relations<'s> {
+pub(in crate::analysis) struct Relations<'s> {
     pub(super) system: &'s System,
-    pub(super) command: &'s Command,
-    /// The state of the addressed row. `None` if it does not exist.
-    place: StateOrAbsent,
+    surroundings: Surroundings<'s>,
     /// The entity of the row that `also each` binds.
     bound: Option<EntityId>,
-    read: Option<ReadRanges<'s>>,
     known: Vec<Linear<Expr>>,
     /// The other conditions whose truth value is known.
-    truths: Vec<(Expr, bool)>,
+    truths: Vec<(Rc<Expr>, bool)>,
+    /// The number of distinctions of cases that are under way.
+    splits: usize,
 }
 
 impl<'s> Relations<'s> {
@@ -42,13 +54,30 @@ impl<'s> Relations<'s> {
         place: StateOrAbsent,
         read: Option<ReadRanges<'s>>,
     ) -> Self {
-        Self { system, command, place, bound: None, read, known: Vec::new(), truths: Vec::new() }
+        Self::without_relations(system, Surroundings::Step { command, place, read })
+    }
+
+    pub(in crate::analysis) fn anywhere(system: &'s System, type_at: &'s dyn Fn(&Path) -> Option<&'s Type>) -> Self {
+        Self::without_relations(system, Surroundings::Anywhere(type_at))
+    }
+
+    fn without_relations(system: &'s System, surroundings: Surroundings<'s>) -> Self {
+        Self { system, surroundings, bound: None, known: Vec::new(), truths: Vec::new(), splits: 0 }
+    }
+
+    /// The type at a path, where the outermost bound row is one of `bound`.
+    fn type_at(&self, bound: Option<EntityId>, path: &Path) -> Option<&'s Type> {
+        match self.surroundings {
+            Surroundings::Step { command, .. } => Some(&path_field(self.system, command, bound, path).ty),
+            Surroundings::Anywhere(type_at) => type_at(path),
+        }
     }
 
     /// The relations that hold where this outcome answers: its own guard, and none of those above.
     pub(super) fn answering(self, id: OutcomeId) -> Option<Self> {
-        let own = self.command.outcome(id).guard.as_ref();
-        let above = self.command.outcomes[..id.0].iter().filter_map(|outcome| outcome.guard.as_ref());
+        let Surroundings::Step { command, .. } = self.surroundings else { return Some(self) };
+        let own = command.outcome(id).guard.as_ref();
+        let above = command.outcomes[..id.0].iter().filter_map(|outcome| outcome.guard.as_ref());
         // With messages all guards of a command begin with one long condition, of which `learn` keeps too little.
         let shared = if self.system.has_hidden_entities() { own } else { None };
         let above = above.map(|guard| (without_shared_start(guard, shared), false));
@@ -67,21 +96,24 @@ impl<'s> Relations<'s> {
             let terms = relation.terms().iter().map(|(part, factor)| (binder.expr(part), *factor));
             *relation = Linear::new(terms, relation.constant);
         }
-        self.truths.iter_mut().for_each(|(known, _)| *known = binder.expr(known));
+        self.truths.iter_mut().for_each(|(known, _)| *known = binder.expr(known).into());
         Self { bound: Some(entity), ..self }.learn(condition, true)
     }
 
     /// Adds what follows if a condition has this truth value. Returns `None` if it cannot have it in this state.
-    pub(super) fn learn(mut self, condition: &Expr, truth: bool) -> Option<Self> {
+    pub(in crate::analysis) fn learn(mut self, condition: &Expr, truth: bool) -> Option<Self> {
         match condition {
             Expr::Literal(Literal::Bool(value)) => (*value == truth).then_some(self),
-            Expr::In(Root::Row, states) => {
-                (self.place.is_some_and(|state| states.contains(&state)) == truth).then_some(self)
+            Expr::In(Root::Row, states) if let Surroundings::Step { place, .. } = self.surroundings => {
+                (place.is_some_and(|state| states.contains(&state)) == truth).then_some(self)
             }
-            Expr::Exists(Root::Row, exists) => ((self.place.is_some() == *exists) == truth).then_some(self),
+            Expr::Exists(Root::Row, exists) if let Surroundings::Step { place, .. } = self.surroundings => {
+                ((place.is_some() == *exists) == truth).then_some(self)
+            }
             Expr::Not(inner) => self.learn(inner, !truth),
-            Expr::All(parts) => self.chain(parts.iter().map(|part| (part, true)), truth),
-            Expr::Any(parts) => self.chain(parts.iter().map(|part| (part, false)), !truth),
+            // The relations lose a disjunction such as `x < 1 || x > 9`, so its value is kept as well.
+            Expr::All(parts) => self.remember(condition, truth)?.chain(parts.iter().map(|part| (part, true)), truth),
+            Expr::Any(parts) => self.remember(condition, truth)?.chain(parts.iter().map(|part| (part, false)), !truth),
             Expr::Implies(premise, conclusion) => {
                 self.chain([(&**premise, true), (&**conclusion, false)].into_iter(), !truth)
             }
@@ -101,26 +133,33 @@ impl<'s> Relations<'s> {
 
     /// Adds the truth value of a condition that is not about numbers.
     fn remember(mut self, condition: &Expr, truth: bool) -> Option<Self> {
-        if let Some((_, known)) = self.truths.iter().find(|(known, _)| known == condition) {
+        if let Some((_, known)) = self.truths.iter().find(|(known, _)| **known == *condition) {
             return (*known == truth).then_some(self);
         }
-        self.truths.push((condition.clone(), truth));
+        self.truths.push((condition.clone().into(), truth));
         Some(self)
     }
 
     /// Learns from a chain of conditions, each with the truth value that continues the chain. If `whole` is set, all
     /// have it. Otherwise some condition is the first without it, and what holds in all of these cases remains.
     fn chain<'e>(self, parts: impl Iterator<Item = (&'e Expr, bool)>, whole: bool) -> Option<Self> {
-        let mut all = Some(self);
-        let mut cases: Vec<Self> = Vec::new();
-        for (part, truth) in parts {
-            let Some(before) = all else { break };
-            if !whole {
-                cases.extend(before.clone().learn(part, !truth));
-            }
-            all = before.learn(part, truth);
+        let mut parts = parts.peekable();
+        if whole {
+            return parts.try_fold(self, |known, (part, truth)| known.learn(part, truth));
         }
-        if whole { all } else { common(cases) }
+        let splits = self.splits;
+        if splits == MAX_SPLITS {
+            return Some(self);
+        }
+        let mut rest = Some(Self { splits: splits + 1, ..self });
+        let mut cases: Vec<Self> = Vec::new();
+        while let (Some(before), Some((part, truth))) = (rest.take(), parts.next()) {
+            if parts.peek().is_some() {
+                rest = before.clone().learn(part, truth);
+            }
+            cases.extend(before.learn(part, !truth));
+        }
+        common(cases).map(|joined| Self { splits, ..joined })
     }
 
     /// Adds the relations of a comparison that is true. Returns false if the known ones exclude it.
@@ -145,8 +184,7 @@ impl<'s> Relations<'s> {
         let (Expr::Path(path), Expr::Path(_)) = (left, right) else { return true };
         let is_field = !matches!(path.root, Root::Key(..) | Root::Element(_));
         if !is_field
-            || *self.system.underlying_type(&path_field(self.system, self.command, self.bound, path).ty)
-                != Type::Timestamp
+            || self.type_at(self.bound, path).is_none_or(|ty| *self.system.underlying_type(ty) != Type::Timestamp)
         {
             return true;
         }
@@ -176,7 +214,7 @@ impl<'s> Relations<'s> {
     }
 
     /// The range of a number.
-    pub(super) fn range(&self, number: &Expr) -> Range {
+    pub(in crate::analysis) fn range(&self, number: &Expr) -> Range {
         let types = self.range_of_types(number);
         let Some(linear) = linear_form(number) else { return types };
         // Both limits share one proof. With one each, the work would double for each level of nested operands.
@@ -231,18 +269,19 @@ impl<'s> Relations<'s> {
         match number {
             Expr::Literal(literal) => integer(literal).map_or(Range::INT, Range::only),
             Expr::Path(path) => {
-                let field = path_field(self.system, self.command, self.bound, path);
-                let range = Range::of_type(self.system, &field.ty);
-                self.read.map_or(range, |read| {
-                    let Range { low, high } = read(field);
-                    Range { low: low.clamp(range.low, range.high), high: high.clamp(range.low, range.high) }
-                })
+                let range = self.range_of_type(self.bound, path);
+                let Surroundings::Step { command, read: Some(read), .. } = self.surroundings else { return range };
+                let Range { low, high } = read(path_field(self.system, command, self.bound, path));
+                Range { low: low.clamp(range.low, range.high), high: high.clamp(range.low, range.high) }
             }
+            Expr::Position(_) => Range { low: 0, ..Range::INT },
+            // The limits around an item give it the range of its type.
+            Expr::Elements(elements) if elements.is_item() => Range { high: u64::MAX.into(), ..Range::INT },
             Expr::Elements(elements) if let Some(range) = self.range_of_elements(elements) => range,
             Expr::Sum(summand, rows) => {
                 let is_own_row = summand.root == Root::Bound(usize::from(self.bound.is_some()));
                 let row = if is_own_row { Some(rows.entity) } else { self.bound };
-                let each = Range::of_type(self.system, &path_field(self.system, self.command, row, summand).ty);
+                let each = self.range_of_type(row, summand);
                 if each.low >= 0 { Range { low: 0, ..Range::INT } } else { Range::INT }
             }
             _ if number.is_count() => Range { low: 0, high: Range::INT.high },
@@ -256,14 +295,15 @@ impl<'s> Relations<'s> {
         }
     }
 
+    fn range_of_type(&self, bound: Option<EntityId>, path: &Path) -> Range {
+        self.type_at(bound, path).map_or(Range::INT, |ty| Range::of_type(self.system, ty))
+    }
+
     /// The length of a text is within its limit, and a sum of elements that are never negative is not negative.
     fn range_of_elements(&self, elements: &Elements) -> Option<Range> {
-        let ty = &path_field(self.system, self.command, self.bound, &elements.list).ty;
+        let ty = self.type_at(self.bound, &elements.list)?;
         let (Type::List(item) | Type::Set(item)) = ty else {
-            return self
-                .system
-                .text_length(ty)
-                .map(|length| Range { low: length.low.into(), high: length.high.into() });
+            return self.system.text_length(ty).map(|length| Range { low: length.low, high: length.high });
         };
 
         let summand = elements.summand().filter(|path| matches!(path.root, Root::Element(_)))?;

@@ -1,13 +1,16 @@
 //! Lists and sets as values: `[a, b]`, `append`, `insert` and `remove`.
 
-use super::{TargetField, ValueResolver};
-use crate::ast::{Operand, ValueDecl};
+use super::{TargetField, ValueResolver, stored_condition};
+use crate::ast::{ElementQuery, Operand, ValueDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{ListEdit, Literal, Name, SpanId, Type, ValueExpr};
+use crate::ir::{Expr, ListEdit, Literal, Name, SpanId, Type, ValueExpr};
 
 /// The greatest number of elements in `[...]`. The generated code nests one call for each.
 const MAX_ELEMENTS: usize = 100;
+
+/// The most cases of a list whose elements have conditions.
+const MAX_ALTERNATIVES: usize = 256;
 
 impl ValueResolver<'_, '_> {
     /// Resolves `[a, b]`: the empty list, to which each element is added.
@@ -27,7 +30,8 @@ impl ValueResolver<'_, '_> {
         }
         let edits: Vec<_> = items.iter().map(|item| Some((add, self.element(item, field, ty)?))).collect();
         let empty = ValueExpr::Literal(Literal::List(Vec::new()));
-        Some(ValueExpr::List(Box::new(empty), edits.into_iter().collect::<Option<_>>()?))
+        let start = ValueExpr::List(Box::new(empty), Vec::new());
+        edits.into_iter().try_fold(start, |list, edit| self.edited(at, &list, edit?))
     }
 
     /// Resolves `edit(list, element)`.
@@ -45,12 +49,41 @@ impl ValueResolver<'_, '_> {
             return None;
         }
         let (list, element) = (self.present(list, field, target.name, target.ty), self.element(element, field, ty));
-        let (list, mut edits) = match list? {
-            ValueExpr::List(list, edits) => (list, edits),
-            path => (Box::new(path), Vec::new()),
+        self.edited(at, &list?, (edit, element?))
+    }
+
+    /// Adds an edit to a list, for each of their alternatives.
+    fn edited(&self, at: SpanId, list: &ValueExpr, (edit, element): (ListEdit, ValueExpr)) -> Option<ValueExpr> {
+        if list.alternatives().len() * element.alternatives().len() > MAX_ALTERNATIVES {
+            let problem =
+                Diagnostic::new(Code::NestingTooDeep, at, format!("this list has more than {MAX_ALTERNATIVES} cases"));
+            self.report(problem.help("write one transition for each case of an element"));
+            return None;
+        }
+        Some(list.map_alternatives(&|list| {
+            element.map_alternatives(&|element| match list.clone() {
+                ValueExpr::List(start, edits) => {
+                    ValueExpr::List(start, [edits, vec![(edit, element.clone())]].concat())
+                }
+                start => ValueExpr::List(Box::new(start), vec![(edit, element.clone())]),
+            })
+        }))
+    }
+
+    /// Resolves the list of the elements that pass a test.
+    pub(super) fn retained(&self, at: SpanId, query: &ElementQuery, target: &TargetField<'_>) -> Option<ValueExpr> {
+        let Operand::Path(decl) = &query.list else {
+            return self.local.wrong_place(
+                at,
+                "only a list as it is stored can lose elements by a test or an index",
+                "remove them first, and add others afterwards",
+            );
         };
-        edits.push((edit, element?));
-        Some(ValueExpr::List(list, edits))
+        self.element_type(at, target)?;
+        self.present(&query.list.clone().into(), decl.first(), target.name, target.ty)?;
+        let kept = self.local.retained(at, query)?;
+        let Expr::Elements(kept) = stored_condition(self.local, at, &kept.into())? else { return None };
+        Some(ValueExpr::retained(*kept))
     }
 
     /// Returns the edit that adds an element to the target, and the type of the elements.

@@ -125,7 +125,7 @@ fn command_domain(printer: &Printer<'_>, command: &Command, domains: &[Vec<Optio
 
 /// Formats a domain: as a range if possible, otherwise as a set.
 fn domain(printer: &Printer<'_>, values: &[Option<&Literal>]) -> String {
-    let numbers: Option<Vec<i64>> =
+    let numbers: Option<Vec<i128>> =
         values.iter().map(|value| if let Some(Literal::Int(n)) = value { Some(*n) } else { None }).collect();
     if let Some([first, .., last]) = numbers.as_deref()
         && numbers

@@ -16,9 +16,14 @@ pub(super) fn write(out: &mut String, system: &System) {
     let mut enums = Table::new(["Enum", "One of", "Meaning"]);
     let mut records = Table::new(["Record", "Field", "Type", "On the wire", "Meaning"]);
     let mut external = Table::new(["External type", "Declared as", "Meaning"]);
-    for declared in &system.types {
+    for (ty, declared) in system.named_types() {
         let name = code(declared.name.as_str());
         match &declared.kind {
+            _ if let Some(variants) = system.variants(&ty) => {
+                let meaning = variant_docs(declared, variants.iter().map(|it| (it.name.as_str(), it.docs.as_str())));
+                let written: Vec<_> = variants.iter().map(|it| printer.variant(it)).collect();
+                enums.row([name, codes(written.iter().map(String::as_str)), meaning]);
+            }
             TypeKind::Newtype(base, limit) => {
                 wrapped.row([name, code(&printer.base_of(declared, base, *limit)), inline(&declared.description())]);
             }

@@ -187,11 +187,11 @@ pub(super) fn one_of(path: &str, values: impl Iterator<Item = String>, all: usiz
 }
 
 fn integers(path: &str, set: &IntSet) -> Option<String> {
-    let range = |(low, high): &(i64, i64)| match (*low, *high) {
-        (i64::MIN, i64::MAX) => None,
+    let range = |(low, high): &(i128, i128)| match (*low, *high) {
+        (IntSet::LOW, IntSet::HIGH) => None,
         (low, high) if low == high => Some(format!("{path} == {low}")),
-        (i64::MIN, high) => Some(format!("{path} <= {high}")),
-        (low, i64::MAX) => Some(format!("{path} >= {low}")),
+        (IntSet::LOW, high) => Some(format!("{path} <= {high}")),
+        (low, IntSet::HIGH) => Some(format!("{path} >= {low}")),
         (low, high) => Some(format!("{path} >= {low} && {path} <= {high}")),
     };
     let ranges: Option<Vec<String>> = set.ranges.iter().map(range).collect();

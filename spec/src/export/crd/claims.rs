@@ -59,7 +59,7 @@ impl StatusRow<'_> {
             Expr::Any(parts) => self.joined(parts, " || ", "false")?,
             Expr::Implies(premise, conclusion) => format!("!({}) || ({})", self.expr(premise)?, self.expr(conclusion)?),
             Expr::In(..)
-            | Expr::Gone
+            | Expr::Position(_) | Expr::Gone
             | Expr::Exists(..)
             | Expr::Quantified { .. }
             | Expr::Count(_)

@@ -3,6 +3,7 @@
 use super::super::Unexportable;
 use super::super::schema::documented;
 use crate::export::schema::limited_text;
+use crate::ir::TypeOrigin;
 use crate::ir::{Entity, Field, IntRange, Limit, System, Type, TypeId, TypeKind};
 use serde_json::{Map, Value, json};
 
@@ -49,6 +50,12 @@ impl Structural<'_> {
         }
         around.push(id);
         let schema = match &def.kind {
+            _ if matches!(def.origin, TypeOrigin::Array | TypeOrigin::Enum(_)) => {
+                return Err(Unexportable::new(
+                    def.name.text.clone(),
+                    "a resource has no array and no enum with data: declare a list or a record",
+                ));
+            }
             TypeKind::Newtype(_, Limit::Length(length)) => limited_text(*length),
             TypeKind::Newtype(_, Limit::Range(IntRange { low, high }) | Limit::Duration(IntRange { low, high })) => {
                 json!({ "type": "integer", "format": "int64", "minimum": low, "maximum": high })

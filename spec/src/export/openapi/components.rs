@@ -3,7 +3,7 @@
 use super::problems;
 use crate::export::schema::{Schema, SchemaUse, closed, documented};
 use crate::interface::{Action, Operation};
-use crate::ir::{Command, Effect, Emission, Expr, Name, Outcome, Root, Slot, StateId, System, Type, TypeId, View};
+use crate::ir::{Command, Effect, Emission, Expr, Name, Outcome, Root, Slot, StateId, System, View};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
@@ -29,9 +29,10 @@ pub(super) fn schemas(system: &System, operations: &[Operation<'_>]) -> Map<Stri
         name_alternatives(&format!("row.{}", entity.name), entity.states.iter().map(|it| &it.name), &mut schemas);
     }
     schemas.insert("problem".to_owned(), problems::schema());
-    for (index, def) in system.types.iter().enumerate() {
-        if request.lacks_tenant(&Type::Named(TypeId(index))) {
-            schemas.insert(format!("request.{}", def.name), documented(request.definition(def), &def.description()));
+    for (ty, def) in system.named_types() {
+        if request.lacks_tenant(&ty) {
+            schemas
+                .insert(format!("request.{}", def.name), documented(request.definition(&ty, def), &def.description()));
         }
     }
     for operation in operations {

@@ -1,9 +1,9 @@
 //! Effects as other languages spell them. Each function consumes and reports such a spelling if it is next.
 
 use super::{EFFECTS, also, changed_row, values};
-use crate::ast::{AlsoDecl, EffectDecl, Operand, PathDecl, TargetDecl, ValueDecl};
+use crate::ast::{AlsoDecl, EffectDecl, TargetDecl};
 use crate::diagnostics::Edit;
-use crate::ir::{Arithmetic, Name};
+use crate::ir::Name;
 use crate::parse::cursor::Cursor;
 use crate::parse::{Parsed, operand};
 use proc_macro2::{Delimiter, Group, TokenTree};
@@ -83,49 +83,4 @@ pub(super) fn values_in_parentheses<'a>(cursor: &mut Cursor<'a>) -> Option<Curso
     let edits = vec![Edit::replace(open, open, " "), Edit::replace(close, close, "")];
     parser.correct(open, "the fields need only braces", "Name { field = value }", edits);
     Some(inside)
-}
-
-/// `+= 1`, `/= 2` or the like, after a field of a row. Returns the new value.
-pub(super) fn compound_assignment(cursor: &mut Cursor<'_>, row: &PathDecl, field: &Name) -> Parsed<Option<Operand>> {
-    let spellings = [
-        ("+=", Arithmetic::Add),
-        ("-=", Arithmetic::Sub),
-        ("*=", Arithmetic::Mul),
-        ("/=", Arithmetic::Div),
-        ("%=", Arithmetic::Rem),
-    ];
-    let found = spellings.into_iter().find_map(|(text, operator)| Some((text, operator, cursor.take_punct(text)?)));
-    let Some((text, operator, at)) = found else { return Ok(None) };
-    let start = cursor.location();
-    let right = operand::operand(cursor)?;
-
-    let mut stored = row.clone();
-    stored.names.push(field.clone());
-    let mut edits = vec![Edit::replace(at, at, format!("= {stored} {}", operator.symbol()))];
-    if matches!(right, Operand::Arithmetic(_)) {
-        edits.extend([Edit::before(start, "("), Edit::after(cursor.last_location(), ")")]);
-    }
-
-    let value = operand::arithmetic(operator, at, Operand::Path(stored), right);
-    cursor.parser().correct_rust(at, format!("there is no `{text}`"), &format!("{field} = {value}"), edits);
-    Ok(Some(value))
-}
-
-/// `None` or `Vec::new()`, which only a machine has.
-pub(super) fn empty_value(cursor: &mut Cursor<'_>) -> Option<ValueDecl> {
-    let parser = cursor.parser();
-    if !parser.is_machine.get() {
-        return None;
-    }
-    if cursor.peek_qualified().is_some_and(|(ty, function)| ["Vec", "BTreeSet"].contains(&&*ty) && function == "new") {
-        let at = cursor.location();
-        cursor.skip_qualified();
-        cursor.take_group(Delimiter::Parenthesis);
-        return Some(ValueDecl::List(at, Vec::new()));
-    }
-
-    let is_declared = parser.vocabulary.borrow().variants.contains("None")
-        || parser.constants.borrow().contains("None")
-        || parser.type_names.borrow().contains("None");
-    if is_declared { None } else { cursor.take_word("None").map(ValueDecl::None) }
 }

@@ -1,12 +1,13 @@
 //! Conditions as other languages spell them. Each function consumes and reports such a spelling if it is next.
 
 use super::is_list_next;
-use crate::ast::{ConditionDecl, LiteralDecl, Operand, PathDecl};
+use crate::ast::{ConditionDecl, Operand, PathDecl};
 use crate::diagnostics::{Diagnostic, Edit};
 use crate::foreign_words;
 use crate::ir::{Comparison, ListQuery, Name, SpanId};
 use crate::parse::cursor::Cursor;
-use crate::parse::{Parsed, Parser, command, operand};
+use crate::parse::recovery::is_punct;
+use crate::parse::{Parsed, command, operand};
 use proc_macro2::{Delimiter, Group, TokenTree};
 
 /// The words that can follow a row, an element or a variant in a valid condition.
@@ -117,8 +118,9 @@ pub(super) fn states(cursor: &mut Cursor<'_>) -> Option<Group> {
 
 /// `===`, `!==`, `<>` or `=`
 pub(super) fn comparison(cursor: &mut Cursor<'_>) -> Option<(Comparison, SpanId)> {
-    // Before an effect, a single `=` was meant to be `=>`.
+    // Before an effect, a single `=` was meant to be `=>`. In a block, it is an assignment.
     let is_single = match cursor.peek_second() {
+        _ if cursor.rest().iter().any(|token| is_punct(token, ';')) => false,
         Some(TokenTree::Punct(second)) => !matches!(second.as_char(), '=' | '>' | '<'),
         Some(TokenTree::Ident(second)) => !command::EFFECTS.iter().any(|effect| second == effect),
         second => second.is_some(),
@@ -174,7 +176,7 @@ pub(super) fn presence(cursor: &mut Cursor<'_>) -> Option<bool> {
     Some(is_some)
 }
 
-/// `not in A`, `.is_some()`, `.is_none()`, `.is_empty()` or `.contains(a)`, after a path
+/// `not in A`, `.isEmpty()` or `.includes(a)`, after a path
 pub(super) fn path_test(cursor: &mut Cursor<'_>, path: &PathDecl) -> Parsed<Option<ConditionDecl>> {
     if let [TokenTree::Ident(not), TokenTree::Ident(word), ..] = cursor.rest()
         && ((not == "not" && word == "in") || (not == "NOT" && word == "IN"))
@@ -186,40 +188,17 @@ pub(super) fn path_test(cursor: &mut Cursor<'_>, path: &PathDecl) -> Parsed<Opti
     }
 
     let parser = cursor.parser();
-    let start = path.first().at;
-    let message = "a value has no methods";
-    let is_rust =
-        matches!(cursor.peek_second(), Some(TokenTree::Ident(name)) if name == "is_empty" || name == "contains");
-    let correct = if is_rust { Parser::correct_rust } else { Parser::correct };
-    for (method, test, is_some) in [("is_some", " is some", true), ("is_none", " is none", false)] {
-        if let Some((dot, _)) = cursor.take_method(&[method]) {
-            parser.correct_rust(
-                dot,
-                message,
-                &format!("{path}{test}"),
-                vec![Edit::replace(dot, cursor.last_location(), test)],
-            );
-            return Ok(Some(ConditionDecl::Is(path.clone(), is_some)));
-        }
-    }
-    if let Some((dot, _)) = cursor.take_method(&["is_empty", "isEmpty"]) {
-        let edits = vec![Edit::before(start, "len("), Edit::replace(dot, cursor.last_location(), ") == 0")];
-        correct(parser, dot, message, &format!("len({path}) == 0"), edits);
-        let zero = Operand::Literal(dot, LiteralDecl::Int(0));
-        return Ok(Some(ConditionDecl::Compare(Comparison::Eq, dot, operand::length(dot, path.clone()), zero)));
-    }
+    let Some(TokenTree::Ident(found)) = cursor.peek_second().cloned() else { return Ok(None) };
+    let Some((dot, arguments)) = cursor.take_method(&["isEmpty", "includes", "has"]) else { return Ok(None) };
+    let right = if found == "isEmpty" { "is_empty" } else { "contains" };
+    let at = parser.spans.add(found.span());
+    parser.correct(at, format!("there is no method `{found}`"), right, vec![Edit::replace(at, at, right)]);
 
-    let Some((dot, arguments)) = cursor.take_method(&["contains", "includes", "has"]) else { return Ok(None) };
-    let element = operand::in_parentheses(cursor, &arguments, |inside| {
-        if parser.is_machine.get() {
-            inside.take_punct("&");
-        }
-        operand::operand(inside)
-    })?;
-    let (open, close) = parser.brackets(&arguments);
-    let edits = vec![Edit::replace(start, open, ""), Edit::replace(close, close, format!(" in {path}"))];
-    correct(parser, dot, message, &format!("{element} in {path}"), edits);
-    Ok(Some(ConditionDecl::Member(element, dot, path.clone())))
+    Ok(Some(if found == "isEmpty" {
+        ConditionDecl::Compare(Comparison::Eq, dot, operand::length(dot, path.clone()), Operand::integer(dot, 0))
+    } else {
+        ConditionDecl::Member(operand::in_parentheses(cursor, &arguments, operand::operand)?, dot, path.clone())
+    }))
 }
 
 fn not_in(cursor: &mut Cursor<'_>, path: &PathDecl) -> Parsed<ConditionDecl> {

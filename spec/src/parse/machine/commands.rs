@@ -19,6 +19,7 @@ use crate::diagnostics::Diagnostic;
 use crate::ir::{Name, Role, SpanId};
 use crate::parse::cursor::Cursor;
 use crate::parse::rust_types::named_type;
+use crate::parse::transition::CONSTRUCTOR;
 use crate::parse::transition::{Transition, input_for};
 use crate::parse::{Parsed, Parser};
 use crate::spelling::{pascal, snake};
@@ -39,14 +40,21 @@ pub(super) fn translate(
 ) -> Vec<String> {
     let parser = end.parser();
     let key = entity.key.take().unwrap_or_else(|| added_key(entity, &transitions, end.location()));
-    context.commands.push(constructor(entity, &key, initial_values, parser));
-
+    let (written, transitions): (Vec<_>, Vec<_>) = transitions.into_iter().partition(|it| it.name.text == CONSTRUCTOR);
+    context.commands.push(constructor(entity, &key, written, initial_values, parser));
     let mut names = Vec::new();
-    for transition in transitions {
+    let mut results = Vec::new();
+    for mut transition in transitions {
+        results.push((transition.name.text.clone(), std::mem::take(&mut transition.results)));
         if let Err(problem) = add_transition(transition, &key, entity, &mut names, &mut context.commands) {
             parser.sink.add(*problem);
         }
     }
+    for (name, results) in results {
+        let command = context.commands.iter_mut().find(|command| command.written.text == name);
+        add_results(command.expect("the first transition of a name adds its command"), results);
+    }
+
     context.commands.iter_mut().for_each(restrict_timer);
     add_refusals(&entity.name, end.location(), context);
 
@@ -99,31 +107,107 @@ fn outcome(name: Name, guard: Option<ConditionDecl>, effects: Vec<EffectDecl>) -
     }
 }
 
-/// The command `New`, which takes each required field that has no initial value.
-fn constructor(entity: &EntityDecl, key: &FieldDecl, mut values: Vec<AssignDecl>, parser: &Parser<'_>) -> CommandDecl {
+/// Adds the inputs for the results of Rust functions that a command does not have yet.
+fn add_results(command: &mut CommandDecl, results: Vec<FieldDecl>) {
+    for result in results {
+        if command
+            .inputs
+            .iter()
+            .all(|input| input.name.text != result.name.text || input.attributes.docs != result.attributes.docs)
+        {
+            command.inputs.push(result);
+        }
+    }
+}
+
+/// The command `New`. It takes the inputs of the `written` lines, and then each required field that has no value.
+fn constructor(
+    entity: &EntityDecl,
+    key: &FieldDecl,
+    written: Vec<Transition>,
+    initial_values: Vec<AssignDecl>,
+    parser: &Parser<'_>,
+) -> CommandDecl {
     let at = entity.name.at;
-    let initial = entity.states.iter().find(|state| state.is_initial);
-    let mut command = empty_command(name("new", at), entity, key);
-    for field in &entity.fields {
-        let assignment = if field.optional {
-            initial.and_then(|state| parser.state_data.borrow().initial_assignment(&state.name, &field.name))
-        } else if values.iter().any(|value| value.field.text == field.name.text) {
-            None
+    let mut command = empty_command(name(CONSTRUCTOR, at), entity, key);
+    command.inputs.extend(written.first().into_iter().flat_map(|first| first.inputs.clone()));
+    let mut created: Option<OutcomeDecl> = None;
+    let mut values = Vec::new();
+    let mut results = Vec::new();
+    for new in written {
+        if let Err(problem) = check_same_inputs(&new.name, &new.inputs, &command) {
+            parser.sink.add(*problem);
+        }
+        let outcome_name = name(outcome_name(&new, std::slice::from_ref(&command)), new.name.at);
+        let only_rejects = new.only_rejects();
+        let Transition { attributes, guard, effects, .. } = new;
+        results.extend(new.results);
+        if only_rejects {
+            command.outcomes.push(OutcomeDecl { attributes, ..outcome(outcome_name, Some(guard), effects) });
+        } else if created.is_some() {
+            let problem = Diagnostic::new(Code::DuplicateName, new.name.at, "only one `new` creates the machine");
+            parser.sink.add(problem.help("join their guards with `||`, and choose among the values with `if`"));
         } else {
-            Some(AssignDecl { field: field.name.clone(), value: None })
+            // The outcome that creates comes first, so it excludes the rejections above it.
+            let guard = after_all(&command.outcomes, guard);
+            command.attributes.docs.clone_from(&attributes.docs);
+            created =
+                Some(OutcomeDecl { attributes, ..outcome(name("created", new.name.at), Some(guard), Vec::new()) });
+            values.extend(
+                effects
+                    .into_iter()
+                    .flat_map(|effect| if let EffectDecl::Set(_, sets) = effect { sets } else { Vec::new() }),
+            );
+        }
+    }
+
+    let mut created = created.unwrap_or_else(|| {
+        outcome(name("created", at), Some(after_all(&command.outcomes, ConditionDecl::Exists(at, false))), Vec::new())
+    });
+    let values = with_remaining_fields(values, initial_values, entity, &mut command, parser);
+    created.effects.push(EffectDecl::Create(at, None));
+    if !values.is_empty() {
+        created.effects.push(EffectDecl::Set(at, values));
+    }
+    command.outcomes.insert(0, created);
+    add_results(&mut command, results);
+    command
+}
+
+/// Returns the condition that none of some outcomes answers, and that a guard holds.
+fn after_all(outcomes: &[OutcomeDecl], guard: ConditionDecl) -> ConditionDecl {
+    let above = outcomes.iter().filter_map(|it| it.guard.clone()).map(|it| ConditionDecl::Not(Box::new(it)));
+    ConditionDecl::all(above.chain([guard]).collect())
+}
+
+/// Adds the initial values of the fields that `new` does not set. A required field without one becomes an input.
+fn with_remaining_fields(
+    mut values: Vec<AssignDecl>,
+    mut initial_values: Vec<AssignDecl>,
+    entity: &EntityDecl,
+    command: &mut CommandDecl,
+    parser: &Parser<'_>,
+) -> Vec<AssignDecl> {
+    let is_set = |values: &[AssignDecl], field: &Name| values.iter().any(|value| value.field.text == field.text);
+    initial_values.retain(|value| !is_set(&values, &value.field));
+    values.append(&mut initial_values);
+    let initial = entity.states.iter().find(|state| state.is_initial);
+    for field in &entity.fields {
+        let assignment = match (is_set(&values, &field.name), field.optional) {
+            (true, _) => None,
+            (false, true) => {
+                initial.and_then(|state| parser.state_data.borrow().initial_assignment(&state.name, &field.name))
+            }
+            (false, false) => Some(AssignDecl { field: field.name.clone(), value: None }),
         };
-        if let Some(AssignDecl { value: None, .. }) = assignment {
+        if let Some(AssignDecl { value: None, .. }) = assignment
+            && command.inputs.iter().all(|input| input.name.text != field.name.text)
+        {
             command.inputs.push(input_for(field, field.name.clone()));
         }
         values.extend(assignment);
     }
-
-    let mut effects = vec![EffectDecl::Create(at, None)];
-    if !values.is_empty() {
-        effects.push(EffectDecl::Set(at, values));
-    }
-    command.outcomes.push(outcome(name("created", at), Some(ConditionDecl::Exists(at, false)), effects));
-    command
+    values
 }
 
 /// Adds a transition as an outcome to the command of its name. `names` has that of each command after `New`.
@@ -213,7 +297,7 @@ fn restrict_timer(command: &mut CommandDecl) {
 }
 
 /// The first of `text`, `text_2`, `text_3`, ... that is not taken.
-fn numbered(text: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
+pub(in crate::parse) fn numbered(text: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
     let mut candidate = text.to_owned();
     let mut number = 1;
     while is_taken(&candidate) {

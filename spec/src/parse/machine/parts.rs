@@ -12,8 +12,11 @@ use proc_macro2::{Delimiter, TokenTree};
 /// The items that only a context has.
 const CONTEXT_ONLY: [&str; 5] = ["actor", "supplied", "entity", "command", "outside"];
 
+/// The items of Rust that have no production. A `struct` is a `record`, and each of the others has an error.
+const RUST_ONLY: [&str; 6] = ["struct", "impl", "trait", "use", "mod", "static"];
+
 /// The items that declare a type.
-const TYPES: [&str; 5] = ["newtype", "enum", "record", "external", "type"];
+const TYPES: [&str; 6] = ["newtype", "enum", "record", "struct", "external", "type"];
 
 /// The parts of a machine, in the order in which they are parsed.
 #[derive(Default)]
@@ -128,7 +131,7 @@ pub(super) fn item_keyword(tokens: &[TokenTree]) -> Option<&'static str> {
     if is_punct(next, ':') || is_parenthesis(next) {
         return None;
     }
-    items::ALL.into_iter().find(|keyword| word == keyword)
+    items::ALL.into_iter().chain(RUST_ONLY).find(|keyword| word == keyword)
 }
 
 fn is_parenthesis(token: &TokenTree) -> bool {

@@ -1,15 +1,17 @@
-//! The meaning of single words in a machine. In a context, all of this is empty.
+//! The meaning of single words.
 //!
 //! In `send(size: u8): Open when size > 0`, the parser reads `size` as `input.size`. A word that can mean something else
 //! there, such as a variant, keeps that meaning.
 
-use crate::ast::{EntityDecl, FieldDecl, TypeDecl, TypeDeclKind};
+use super::parts::after_attributes;
+use crate::ast::{EntityDecl, FieldDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::Name;
 use crate::name_map::{NameMap, NameSet};
 use crate::parse::bindings::is_reserved;
 use crate::parse::cursor::{Cursor, without_raw};
+use crate::parse::recovery::is_punct;
 use crate::parse::token::words_in;
 use crate::parse::{Parsed, Parser};
 use crate::spelling::pascal;
@@ -20,6 +22,10 @@ use std::collections::BTreeSet;
 pub(in crate::parse) struct Vocabulary {
     /// Each variant, as `Red` and as `Colour::Red`.
     pub(in crate::parse) variants: NameSet,
+    /// The same for the variants that have fields.
+    pub(in crate::parse) variants_with_data: NameSet,
+    entities: NameSet,
+    pub(in crate::parse) is_machine: bool,
     /// The states and their groups.
     states: NameSet,
     pub(super) transitions: NameSet,
@@ -34,12 +40,28 @@ pub(in crate::parse) struct Vocabulary {
 }
 
 impl Vocabulary {
-    pub(super) fn add_variants(&mut self, types: &[TypeDecl]) {
-        for ty in types {
-            let TypeDeclKind::Enum(variants, _) = &ty.kind else { continue };
-            for (variant, _) in variants {
-                self.variants.insert(variant.as_str());
-                self.variants.insert(format!("{}::{variant}", ty.name));
+    /// Adds the variants of an enum, or the name and the states of an entity, before any item is parsed.
+    pub(in crate::parse) fn add_words_of(&mut self, item: &Cursor<'_>) {
+        let Some(TokenTree::Group(body)) = item.rest().last() else { return };
+        let body = Vec::from_iter(body.stream());
+        if let Some(entity) = item.name_after_keyword("entity") {
+            self.entities.insert(entity);
+            for member in body.split(|token| is_punct(token, ';')).map(after_attributes) {
+                if matches!(member, [TokenTree::Ident(word), TokenTree::Ident(_), ..] if word == "states" || word == "group")
+                {
+                    words_in(&member[1..]).into_iter().for_each(|word| _ = self.states.insert(word));
+                }
+            }
+        }
+        let Some(ty) = item.name_after_keyword("enum") else { return };
+        for variant in body.split(|token| is_punct(token, ',')).map(after_attributes) {
+            let [TokenTree::Ident(name), rest @ ..] = variant else { continue };
+            let name = without_raw(&name.to_string()).to_owned();
+            for spelling in [format!("{ty}::{name}"), name] {
+                if matches!(rest, [TokenTree::Group(_)]) {
+                    self.variants_with_data.insert(spelling.as_str());
+                }
+                self.variants.insert(spelling);
             }
         }
     }
@@ -59,7 +81,11 @@ impl Vocabulary {
 }
 
 impl Parser<'_> {
-    /// Prepares for the transition, rule or bound with these tokens and inputs.
+    pub(in crate::parse) fn is_variant_with_data(&self, word: &str) -> bool {
+        self.vocabulary.borrow().variants_with_data.contains(word) && !self.type_names.borrow().contains(word)
+    }
+
+    /// Prepares for the command, view, transition, rule or bound with these tokens and inputs.
     pub(in crate::parse) fn begin_part(&self, tokens: &[TokenTree], inputs: &[FieldDecl]) {
         let written = tokens.len();
         let tokens = self.bindings.with_definitions(tokens);
@@ -75,9 +101,11 @@ impl Parser<'_> {
         }
 
         let vocabulary = &mut *self.vocabulary.borrow_mut();
-        let others = [&variables, &vocabulary.variants, &vocabulary.states];
+        let others = [&variables, &vocabulary.variants, &vocabulary.states, &vocabulary.entities];
         // A machine always exists, so nobody means the tests `present` and `absent`.
-        let is_keyword = |name: &str| is_reserved(name) && !matches!(name, "present" | "absent");
+        let is_machine = vocabulary.is_machine;
+        let is_keyword =
+            |name: &str| is_reserved(name) && name != "first" && !(is_machine && matches!(name, "present" | "absent"));
         let is_free = |name: &&str| !is_keyword(name) && !others.iter().any(|words| words.contains(name));
         vocabulary.bare_inputs = inputs.iter().map(|input| input.name.as_str()).filter(is_free).collect();
         vocabulary.words = words_in(&tokens).into_iter().collect();
@@ -107,6 +135,11 @@ fn collect_variables(tokens: &[TokenTree], variables: &mut NameSet) {
 }
 
 impl Cursor<'_> {
+    /// Returns true if the name of an entity is next.
+    pub(in crate::parse) fn peek_entity(&self) -> bool {
+        self.peek_any_word().is_some_and(|word| self.parser().vocabulary.borrow().entities.contains(without_raw(&word)))
+    }
+
     /// Returns true if the name of an input is next, and needs no `input.`.
     pub(in crate::parse) fn peek_bare_input(&self) -> bool {
         self.peek_any_word()

@@ -4,7 +4,7 @@
 use crate::dialect::Dialect;
 use crate::query::{Stored, Translated, Translator};
 use crate::table::variants;
-use selvedge_spec::ir::{Fact, Field, IntRange, Known, Presence, Type, TypeKind, range};
+use selvedge_spec::ir::{Fact, Field, IntRange, Known, Presence, Type, TypeKind, stored_range};
 use selvedge_spec::storage::{StoredType, record_fields, stored_type};
 
 /// RFC 3339, for `PostgreSQL`. It leaves only the length of the month open.
@@ -42,8 +42,8 @@ impl<'a> Translator<'a> {
         };
         let mut parts: Vec<String> = form.into_iter().collect();
 
-        let IntRange { low, high } = range(system, ty);
-        let is_limited = (low, high) != (i64::MIN, i64::MAX) || matches!(value, Stored::Json(_));
+        let IntRange { low, high } = stored_range(system, ty);
+        let is_limited = IntRange { low, high } != IntRange::INT || matches!(value, Stored::Json(_));
         match system.underlying_type(ty) {
             Type::Int if is_limited => {
                 parts.push(format!("{} BETWEEN {low} AND {high}", value.scalar(dialect, stored)));
@@ -55,6 +55,7 @@ impl<'a> Translator<'a> {
             list @ (Type::List(item) | Type::Set(item)) => {
                 parts.extend(self.list_conditions(value, item, matches!(list, Type::Set(_)), outer)?);
             }
+            _ if system.is_composite(ty) => {}
             _ if let Some(TypeKind::Record(fields)) = system.underlying_kind(ty) => {
                 if !matches!(value, Stored::Parts(_)) {
                     let json = value.json(dialect);

@@ -19,7 +19,7 @@ pub(super) fn reads_other_rows(condition: &Condition) -> bool {
 }
 
 pub(super) fn has_64_bits(number: &Operand) -> Condition {
-    let limits = [(Comparison::Ge, i64::MIN), (Comparison::Le, i64::MAX)];
+    let limits = [(Comparison::Ge, i64::MIN.into()), (Comparison::Le, i64::MAX.into())];
     Condition::all(
         limits.map(|(comparison, limit)| Condition::Compare(comparison, number.clone(), Operand::int(limit))),
     )

@@ -176,9 +176,13 @@ fn fits(operand: &Operand) -> Condition {
             let remainder = Operand::Computed(Arithmetic::Rem, a.clone(), b.clone());
             Operand::Computed(Arithmetic::Sub, a.clone(), remainder.into())
         }
-        Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul | Arithmetic::Rem | Arithmetic::Min | Arithmetic::Max => {
-            operand.clone()
-        }
+        Arithmetic::Add
+        | Arithmetic::Sub
+        | Arithmetic::Mul
+        | Arithmetic::Rem
+        | Arithmetic::Min
+        | Arithmetic::Max
+        | Arithmetic::Bits(..) => operand.clone(),
     };
     Condition::all([fits(a), fits(b), has_64_bits(&result)])
 }

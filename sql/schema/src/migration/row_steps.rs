@@ -6,6 +6,7 @@
 
 use crate::condition::{ColumnPath, Condition, Operand};
 use crate::table::Table;
+use selvedge_spec::ir::Arithmetic;
 use selvedge_spec::ir::{
     Assignment, Change, Command, Comparison, Effect, Expr, Literal, OutcomeId, Path, Root, StateId, Target, ValueExpr,
 };
@@ -135,6 +136,7 @@ impl<'a> ChangedRow<'a> {
         match expr {
             Expr::Literal(_) => self.table.operand(expr),
             Expr::Convert(_, inner) => self.value(inner),
+            Expr::Arithmetic(Arithmetic::Bits(..), ..) => None,
             Expr::Arithmetic(operation, a, b) => {
                 Some(Operand::Computed(*operation, self.value(a)?.into(), self.value(b)?.into()))
             }

@@ -9,7 +9,7 @@ use crate::dialect::Dialect;
 use crate::table::stored;
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::interpret::wire::encode_value;
-use selvedge_spec::ir::{Field, IntRange, SqlType, range};
+use selvedge_spec::ir::{Field, IntRange, SqlType, stored_range};
 use selvedge_spec::storage::{StoredColumn, column, column_name};
 use serde_json::Value;
 
@@ -97,8 +97,12 @@ fn field_change(table: &TableMapping<'_>, field: &Field, dialect: Dialect) -> Op
     };
     let may_be_too_wide = |default: &FieldDefault| {
         let (Some(most), DefaultValue::Computed(value, _)) = (limit(&new), &default.value) else { return false };
-        let IntRange { low, high } = range(table.new.system, &field.ty);
-        let fits_range = new.sql_type.as_ref().and_then(SqlType::range).is_some_and(|it| it.0 <= low && high <= it.1);
+        let IntRange { low, high } = stored_range(table.new.system, &field.ty);
+        let fits_range = new
+            .sql_type
+            .as_ref()
+            .and_then(SqlType::range)
+            .is_some_and(|it| i128::from(it.0) <= low && high <= it.1.into());
         let source = match table.old.operand(value) {
             Some(Operand::ColumnPath(place)) => stored(&table.old.columns, &place).filter(|it| it.spellings.is_empty()),
             _ => None,

@@ -225,6 +225,7 @@ impl<'a> Scope<'a> {
             Expr::Time(time) => self.instant(time)?,
             Expr::Arithmetic(operation, a, b) => {
                 let can_hide_overflow = match operation {
+                    Arithmetic::Bits(..) => return Err("SQL has no operations on the bits of two values"),
                     Arithmetic::Min | Arithmetic::Max => true,
                     Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem => false,
                 };
@@ -334,6 +335,9 @@ impl<'a> Scope<'a> {
         };
         for step in &path.steps[1..] {
             let Step::Field(index) = *step else { return Err(NO_WORLD) };
+            if self.translator.system.is_composite(ty) {
+                return Err(NO_WORLD);
+            }
             let field = record_fields(self.translator.system, ty).get(index).ok_or(NO_WORLD)?;
             (value, ty) = (value.field(self.translator.dialect, index, field), &field.ty);
         }

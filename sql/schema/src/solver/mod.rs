@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 const MAX_ELIMINATIONS: usize = 50_000;
 
 /// The most characters in a text of a model. It exceeds every declared limit.
-const LONGEST_EXAMPLE: i64 = 20_000_000;
+const LONGEST_EXAMPLE: i128 = 20_000_000;
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Answer<T> {
@@ -116,7 +116,7 @@ impl Solver {
 
     /// States that equal texts have equal lengths, for the places whose values and lengths are both read.
     fn laws_of_lengths(&self) -> Option<Vec<Formula>> {
-        let constant = |(text, number): (&String, i128)| [number, IntRange::length_of(text).into()].map(Sum::constant);
+        let constant = |(text, number): (&String, i128)| [number, IntRange::length_of(text)].map(Sum::constant);
         let mut known: Vec<_> = self.texts.iter().zip(1..).map(constant).collect();
 
         let mut laws = Vec::new();
@@ -141,7 +141,7 @@ impl Solver {
     fn with_lengths(&self, mut model: Model, values: &[i128]) -> Option<Model> {
         for (variable, &number) in self.variables.iter().zip(values) {
             let Variable::Length(place) = variable else { continue };
-            let length = i64::try_from(number).ok().filter(|length| *length <= LONGEST_EXAMPLE)?;
+            let length = Some(number).filter(|length| *length <= LONGEST_EXAMPLE)?;
             let before = model.values.get(place).cloned();
             let exact = IntRange { low: length, high: length };
             let made_up = before.as_ref().and_then(Value::as_str).unwrap_or("a b");
@@ -175,9 +175,11 @@ impl Solver {
             match variable {
                 Variable::Present(place) => _ = model.present.insert(place.clone(), number > 0),
                 Variable::Value(place) => _ = model.values.insert(place.clone(), self.value(place.ty, number)?),
-                Variable::Computed(operation @ (Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem), a, b)
-                    if operation.apply(value_at(a, values)?, value_at(b, values)?)? != number =>
-                {
+                Variable::Computed(
+                    operation @ (Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem | Arithmetic::Bits(..)),
+                    a,
+                    b,
+                ) if operation.apply(value_at(a, values)?, value_at(b, values)?)? != number => {
                     return None;
                 }
                 // The definitions of the others are inequalities, which the values satisfy.
@@ -188,7 +190,8 @@ impl Solver {
                     | Arithmetic::Div
                     | Arithmetic::Rem
                     | Arithmetic::Min
-                    | Arithmetic::Max,
+                    | Arithmetic::Max
+                    | Arithmetic::Bits(..),
                     ..,
                 )
                 | Variable::Length(_) => {}
@@ -261,9 +264,12 @@ impl Solver {
                 let quotient = self.variable(Variable::Computed(Arithmetic::Div, a.clone(), b))?;
                 a.plus_times(-divisor, &quotient)
             }
-            Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem | Arithmetic::Min | Arithmetic::Max => {
-                self.variable(Variable::Computed(operation, a, b))
-            }
+            Arithmetic::Mul
+            | Arithmetic::Div
+            | Arithmetic::Rem
+            | Arithmetic::Min
+            | Arithmetic::Max
+            | Arithmetic::Bits(..) => self.variable(Variable::Computed(operation, a, b)),
         }
     }
 
@@ -294,7 +300,12 @@ impl Solver {
             Variable::Present(_)
             | Variable::Value(ColumnPath { ty: StoredType::Text | StoredType::Timestamp | StoredType::Json, .. })
             | Variable::Computed(
-                Arithmetic::Add | Arithmetic::Sub | Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem,
+                Arithmetic::Add
+                | Arithmetic::Sub
+                | Arithmetic::Mul
+                | Arithmetic::Div
+                | Arithmetic::Rem
+                | Arithmetic::Bits(..),
                 ..,
             ) => Vec::new(),
         });

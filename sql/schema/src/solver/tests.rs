@@ -10,10 +10,10 @@ fn place(index: usize) -> ColumnPath {
 fn operand(rng: &mut Rng, depth: u8) -> Operand {
     use Arithmetic::{Div, Rem};
     match (rng.u8(..3 + depth), Arithmetic::ALL[rng.usize(..Arithmetic::ALL.len())]) {
-        (0, _) => Operand::int(rng.i64(-3..=3)),
+        (0, _) => Operand::int(rng.i64(-3..=3).into()),
         (1 | 2, _) => Operand::ColumnPath(place(rng.usize(..3))),
         (_, it @ (Div | Rem)) => {
-            Operand::Computed(it, operand(rng, depth - 1).into(), Operand::int(rng.i64(1..4)).into())
+            Operand::Computed(it, operand(rng, depth - 1).into(), Operand::int(rng.i64(1..4).into()).into())
         }
         (_, it) => Operand::Computed(it, operand(rng, depth - 1).into(), operand(rng, depth - 1).into()),
     }
@@ -41,6 +41,7 @@ fn number(operand: &Operand, row: [i64; 3]) -> i64 {
                 Arithmetic::Mul => a * b,
                 Arithmetic::Div => a.div_euclid(b),
                 Arithmetic::Rem => a.rem_euclid(b),
+                Arithmetic::Bits(..) => unreachable!("no condition in SQL has it"),
                 Arithmetic::Min => a.min(b),
                 Arithmetic::Max => a.max(b),
             }

@@ -101,8 +101,9 @@ impl<'a> KindCollector<'a> {
             ValueExpr::Path(path) => self.add_expr(&Expr::Path(path.clone())),
             ValueExpr::Number(number) => self.add_expr(number),
             ValueExpr::Record(..) => self.found.extend([Kind::RecordValue]),
-            ValueExpr::List(..) => self.found.extend([Kind::ListValue]),
+            ValueExpr::List(..) | ValueExpr::Retained(_) => self.found.extend([Kind::ListValue]),
             ValueExpr::Absent => self.found.extend([Kind::NoValue]),
+            ValueExpr::If(_) => {}
         }
         value.parts().into_iter().for_each(|part| self.add_value(part));
     }
@@ -154,6 +155,7 @@ fn kind_of(expr: &Expr) -> Option<Kind> {
         Expr::Unique(..) => Kind::Unique,
         Expr::Arithmetic(..) => Kind::Arithmetic,
         Expr::Convert(..) => Kind::Conversion,
+        Expr::Position(_) => Kind::ListNumber,
         Expr::Elements(elements) if elements.is_number() => Kind::ListNumber,
         Expr::Elements(_) => Kind::ListTest,
         Expr::Time(Time::Now) => Kind::Now,

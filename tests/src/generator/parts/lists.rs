@@ -10,7 +10,7 @@ pub(super) fn add(draft: &mut Draft) {
     }
 
     draft.grammar.add("each", &["all", "some", "first"]);
-    if !draft.has(Construct::References) {
+    if !draft.has(Construct::References) || draft.has(Construct::ListOrder) {
         add_numbers(draft);
     } else if draft.one_in(4) {
         add_records(draft);
@@ -20,7 +20,8 @@ pub(super) fn add(draft: &mut Draft) {
 }
 
 fn add_numbers(draft: &mut Draft) {
-    let (collection, add) = draft.one_of(&[("List", "append"), ("List", "append"), ("Set", "insert")]);
+    let drawn = draft.one_of(&[("List", "append"), ("List", "append"), ("Set", "insert")]);
+    let (collection, add) = if draft.has(Construct::ListOrder) { ("List", "append") } else { drawn };
     let ty = format!("{collection}<<level_type>>");
     draft.field("Lamp", "items", &ty);
     let values = draft.one_of(&["{[1]}", "{[], [1, 0]}", "up to 1 of {<bit>}"]);

@@ -31,6 +31,7 @@ mod positions;
 mod references;
 mod related_rows;
 mod rules;
+mod rust_forms;
 mod senders;
 mod size;
 mod time;
@@ -54,6 +55,7 @@ pub(super) fn write(draft: &mut Draft) {
     related_rows::add(draft);
     references::add(draft);
     lists::add(draft);
+    rust_forms::add(draft);
     also::add(draft);
     time::add(draft);
     messages::add(draft);

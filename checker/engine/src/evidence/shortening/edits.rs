@@ -59,7 +59,7 @@ fn boundary_numbers(system: &System) -> Vec<i128> {
     let mut numbers = vec![0, 1, i64::MIN.into(), i64::MAX.into()];
     for constant in constants_of(system) {
         if let Value::Int(number) = constant {
-            numbers.extend([i128::from(number), i128::from(number) + 1]);
+            numbers.extend([number, number + 1]);
         }
     }
     numbers
@@ -118,7 +118,7 @@ impl Calls<'_> {
         let mut all = Vec::new();
         for (field, _) in number_inputs(command, steps[0].1) {
             let of_steps = steps.iter().flat_map(|(_, input)| number_inputs(command, input));
-            let sum = of_steps.filter(|(other, _)| *other == field).map(|(_, number)| i128::from(number)).sum();
+            let sum = of_steps.filter(|(other, _)| *other == field).map(|(_, number)| number).sum();
 
             let (_, (low, high)) = sort_of(system, &command.inputs[field].ty);
             let mut values: Vec<_> = numbers.iter().chain([&sum]).map(|number| low.max(high.min(*number))).collect();

@@ -5,7 +5,8 @@
 
 use crate::induction::claims::{InductiveClaim, StepId};
 use selvedge_smt::guesses::flow::{ValueFlow, bound_by, roots_of, roots_within};
-use selvedge_spec::ir::{Assignment, EntityId, Expr, PathRoots, ValueExpr};
+use selvedge_spec::ir::operands;
+use selvedge_spec::ir::{Assignment, EntityId, PathRoots, ValueExpr};
 use selvedge_spec::places::PlaceId;
 use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
@@ -24,10 +25,15 @@ pub(super) fn read_by_step(flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>, ste
     let mut add_sources = |entity: EntityId, sets: &[Assignment], roots: &PathRoots| {
         for set in sets.iter().filter(|set| of_claim.contains(&flow.places.field(entity, set.field))) {
             match &set.value {
-                ValueExpr::Path(path) => flow.collect_reads(&Expr::Path(path.clone()), roots, &mut read),
-                ValueExpr::Number(number) => flow.collect_reads(number, roots, &mut read),
+                ValueExpr::Path(_) | ValueExpr::Number(_) | ValueExpr::If(_) => {
+                    operands(&set.value).iter().for_each(|operand| flow.collect_reads(operand, roots, &mut read));
+                }
                 // The first two read nothing. Leaving out the parts of the others only makes some guesses rank worse.
-                ValueExpr::Literal(_) | ValueExpr::Absent | ValueExpr::Record(..) | ValueExpr::List(..) => {}
+                ValueExpr::Retained(_)
+                | ValueExpr::Literal(_)
+                | ValueExpr::Absent
+                | ValueExpr::Record(..)
+                | ValueExpr::List(..) => {}
             }
         }
     };

@@ -192,7 +192,7 @@ impl<'a> Regions<'a> {
 fn has_value(part: &Expr, value: i128) -> Expr {
     match part {
         Expr::Path(_) => {
-            let value = Literal::Int(value.try_into().expect("a flag is small"));
+            let value = Literal::Int(value);
             compare(Comparison::Eq, part.clone(), Expr::Literal(value))
         }
         condition if value == 0 => not(condition.clone()),

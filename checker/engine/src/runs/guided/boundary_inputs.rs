@@ -61,7 +61,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             for (index, number) in number_inputs(command, input) {
                 for shift in [difference, -difference] {
                     let mut changed = input.clone();
-                    set_number(system, command, &mut changed, index, i128::from(number) + i128::from(shift));
+                    set_number(system, command, &mut changed, index, number + i128::from(shift));
                     inputs.insert(changed);
                 }
             }

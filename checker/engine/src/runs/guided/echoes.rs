@@ -17,7 +17,7 @@ struct Echo {
     /// The index of the field in the addressed row.
     field: usize,
     /// The input minus the field, which is 0 or 1.
-    offset: i64,
+    offset: i128,
 }
 
 /// The echoes in a list of steps.
@@ -52,7 +52,7 @@ impl Echoes {
         let command = system.command(*id);
         for echo in self.0.iter().filter(|echo| echo.position == position) {
             if let Some((_, stored)) = own_numbers(command, values, world).find(|(field, _)| *field == echo.field) {
-                set_number(system, command, values, echo.input, i128::from(stored) + i128::from(echo.offset));
+                set_number(system, command, values, echo.input, stored + echo.offset);
             }
         }
     }
@@ -61,12 +61,12 @@ impl Echoes {
 /// A field that an input follows. The order prefers an equal field, and then the first.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct EchoedField {
-    offset: i64,
+    offset: i128,
     field: usize,
 }
 
 /// Finds the field that a number echoes, among the `stored` numbers with the indices of their fields.
-fn echoed_field(sent: i64, stored: impl Iterator<Item = (usize, i64)>) -> Option<EchoedField> {
+fn echoed_field(sent: i128, stored: impl Iterator<Item = (usize, i128)>) -> Option<EchoedField> {
     let candidates =
         stored.filter_map(|(field, number)| Some(EchoedField { offset: sent.checked_sub(number)?, field }));
     candidates.filter(|candidate| matches!(candidate.offset, 0 | 1)).min()

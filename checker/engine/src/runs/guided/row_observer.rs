@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 /// The constants that may limit the length of a list. Random runs reach shorter lists, and longer ones cost too much.
-const LIST_LIMITS: RangeInclusive<i64> = 8..=256;
+const LIST_LIMITS: RangeInclusive<i128> = 8..=256;
 
 pub(super) struct RowObserver<'a> {
     system: &'a System,

@@ -79,7 +79,7 @@ fn with_large_numbers(system: &System, mut step: RunStep) -> RunStep {
     {
         for (index, number) in number_inputs(command, input).collect::<Vec<_>>() {
             if !matches!(command.inputs[index].ty, Type::Ref(_)) {
-                set_number(system, command, input, index, LARGE_LIMIT.max(number.into()));
+                set_number(system, command, input, index, LARGE_LIMIT.max(number));
             }
         }
     }

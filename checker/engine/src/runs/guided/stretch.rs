@@ -125,7 +125,7 @@ fn raise_numbers(system: &System, step: &mut RunStep, amount: i64) {
         && command.from.is_none()
     {
         for (index, number) in number_inputs(command, input).collect::<Vec<_>>() {
-            set_number(system, command, input, index, i128::from(number) + i128::from(amount));
+            set_number(system, command, input, index, number + i128::from(amount));
         }
     }
 }

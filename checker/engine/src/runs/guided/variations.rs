@@ -131,7 +131,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             return;
         };
 
-        let stored = own_numbers(command, input, world).map(|(_, number)| number.into());
+        let stored = own_numbers(command, input, world).map(|(_, number)| number);
         let numbers: Vec<i128> = self.guard_numbers[id.0].iter().copied().chain(stored).collect();
         if let Some(number) = self.inputs.random.choice(numbers) {
             set_number(system, command, input, index, number + self.inputs.one_of(&BOUNDARY_OFFSETS));

@@ -135,8 +135,8 @@ impl<'w> BranchRecorder<'w> {
         if let Expr::Elements(elements) = expr {
             let list = scope.find(&elements.list).ok().flatten();
             if let Some(Value::List(list)) = list.as_deref() {
-                for element in list.iter().take(RECORDED_ITEMS) {
-                    self.expr(&elements.condition, &scope.clone().with_element(element));
+                for (index, element) in list.iter().enumerate().take(RECORDED_ITEMS) {
+                    self.expr(&elements.condition, &scope.clone().with_element(index, element));
                 }
             }
             return;

@@ -82,8 +82,8 @@ impl<'a> Dial<'a> {
             Value::List(elements) => length(elements.len(), 0, longest),
             // A text of another length need not be legal for a Rust type.
             Value::Text(text) if longest > 0 && RustType::of(system, site.ty).is_none() => {
-                let IntRange { low, high } = system.text_length(site.ty).unwrap_or(IntRange { low: 0, high: i64::MAX });
-                length(text.chars().count(), low.into(), high.into())
+                let IntRange { low, high } = system.text_length(site.ty).unwrap_or(IntRange::ANY_LENGTH);
+                length(text.chars().count(), low, high)
             }
             instant @ Value::Timestamp(_) => {
                 let [low, high] = [low, high].map(|nanoseconds| nanoseconds / 1_000_000);
@@ -120,12 +120,11 @@ impl<'a> Dial<'a> {
 
     /// Returns a copy of a probe in which the dial has a number of its range.
     pub(super) fn turned(&self, system: &System, probe: &Probe, position: i128) -> Probe {
-        let small = i64::try_from(position).expect("a range has 64 bits");
         match &self.kind {
-            DialKind::Clock => Probe { now: small, ..probe.clone() },
+            DialKind::Clock => Probe { now: position.try_into().expect("an instant has 64 bits"), ..probe.clone() },
             DialKind::Number(site, sort) => probe.with(system, site, Some(sort.value(position))),
             DialKind::Instant(site) => probe.with(system, site, Some(Value::instant(position))),
-            DialKind::Length(site) => probe.with(system, site, resized(system, site, small)),
+            DialKind::Length(site) => probe.with(system, site, resized(system, site, position)),
             DialKind::Shift(sites) => sites.iter().fold(probe.clone(), |probe, site| {
                 let (sort, (low, high)) = sort_of(system, site.ty);
                 let shifted =
@@ -150,7 +149,7 @@ fn longest_length(command: &Command) -> i128 {
 }
 
 /// Cuts or extends the list or the text at a site. A list repeats its last element, and a set gets new ones.
-fn resized(system: &System, site: &ProbeSite<'_>, length: i64) -> Option<Value> {
+fn resized(system: &System, site: &ProbeSite<'_>, length: i128) -> Option<Value> {
     Some(match (site.value.as_ref()?, system.underlying_type(site.ty)) {
         (Value::Text(text), _) => Value::text(&IntRange { low: length, high: length }.fitted(text)),
         (Value::List(elements), list @ (Type::List(item) | Type::Set(item))) => {

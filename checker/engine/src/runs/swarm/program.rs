@@ -10,7 +10,7 @@ use super::timed_row::TimedRow;
 use crate::evidence::PathGoal;
 use crate::runs::targets::RuleTarget;
 use crate::state_graph::Cell;
-use selvedge_spec::interpret::{Input, Scope, Value, World};
+use selvedge_spec::interpret::{Input, Scope, Value, World, canonical_input};
 use selvedge_spec::ir::{
     Assignment, Command, CommandId, Effect, EntityId, Expr, FieldId, Outcome, Sides, StateId, StepBody, System,
     ValueExpr, entered_state,
@@ -142,10 +142,11 @@ impl<'a> RowProgram<'a> {
             after.row.fields[field.0] = None;
         }
 
+        let input = &*canonical_input(self.system, command, input);
         let scope = RowScope::new(&before.row.fields, &input.0, after.now);
         for RowAssignment { field, value } in &transition.assignments {
             after.row.fields[field.0] = match value {
-                AssignedValue::Term(number) => scope.number(number).try_into().ok().map(Value::Int),
+                AssignedValue::Term(number) => Value::integer(scope.number(number)),
                 AssignedValue::Declared(ValueExpr::Literal(literal)) => Some(literal.into()),
                 AssignedValue::Declared(value) => {
                     let interpreter = Scope::guard(self.system, &self.no_rows, command, input, before.existing());

@@ -113,9 +113,7 @@ impl<'v> RowScope<'v> {
     pub(super) fn number(&self, number: &RowNumber) -> i128 {
         match number {
             RowNumber::Constant(constant) => *constant,
-            RowNumber::Value(ValueSource::Field(field)) if let Some(Value::Int(stored)) = self.fields[*field] => {
-                stored.into()
-            }
+            RowNumber::Value(ValueSource::Field(field)) if let Some(Value::Int(stored)) = self.fields[*field] => stored,
             _ => self.any_number(number),
         }
     }
@@ -169,7 +167,7 @@ impl<'v> RowScope<'v> {
 
 pub(super) fn as_number(value: &Value) -> i128 {
     match value {
-        Value::Int(number) => (*number).into(),
+        Value::Int(number) => *number,
         Value::Bool(flag) => (*flag).into(),
         Value::Variant(index) => *index as i128,
         Value::Timestamp(_) => value.millis().unwrap_or(0).into(),
@@ -189,6 +187,7 @@ pub(super) fn computed(operation: Arithmetic, left: i128, right: i128) -> i128 {
         Arithmetic::Rem => left.rem_euclid(right.max(1)),
         Arithmetic::Min => left.min(right),
         Arithmetic::Max => left.max(right),
+        Arithmetic::Bits(..) => operation.apply(left, right).unwrap_or_default(),
     }
 }
 

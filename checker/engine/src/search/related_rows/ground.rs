@@ -16,6 +16,7 @@
 mod paths;
 
 use crate::search::related_rows::identities::{Identities, Identity};
+use crate::search::related_rows::terms::narrow;
 use crate::search::related_rows::terms::{Combiner, GroundOp, GroundTerm, Terms};
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{
@@ -112,6 +113,7 @@ impl<'a> Grounder<'a> {
         match expr {
             Expr::Literal(literal) => self.terms.value(Some(literal.into())),
             Expr::Path(path) => self.present(path),
+            Expr::Position(depth) => self.terms.apply(GroundOp::Position(narrow(*depth)), &[]),
             Expr::Convert(_, inner) => self.expr(inner),
             // `Gone` can be true only for the basis of a command in flight. Where there can be one, `step_rules` does
             // not ground the rule, but takes the whole world as the key.
@@ -188,6 +190,14 @@ impl<'a> Grounder<'a> {
                 let element = self.value(element);
                 self.terms.apply(GroundOp::Edit(*edit), &[list, element])
             }),
+            ValueExpr::Retained(retained) => {
+                let kept = retained.kept();
+                self.each_element(Combiner::Filter, &kept.list, |this| this.expr(&kept.condition))
+            }
+            ValueExpr::If(choice) => {
+                let operands = [self.expr(choice.condition()), self.value(&choice.then), self.value(&choice.otherwise)];
+                self.terms.apply(GroundOp::If, &operands)
+            }
             ValueExpr::Absent => GroundTerm::ABSENT,
             ValueExpr::Record(_, fields) => {
                 let fields: Vec<GroundTerm> = fields.iter().map(|field| self.value(field)).collect();
@@ -201,6 +211,7 @@ impl<'a> Grounder<'a> {
             ListQuery::All => Combiner::All,
             ListQuery::Some => Combiner::Any,
             ListQuery::First => Combiner::First,
+            ListQuery::Sum(_) if elements.is_item() => Combiner::Item,
             ListQuery::Count | ListQuery::Sum(_) => Combiner::Sum,
         };
         self.each_element(combiner, &elements.list, |this| {
@@ -210,7 +221,8 @@ impl<'a> Grounder<'a> {
                 ListQuery::Sum(path) => this.present(path),
                 ListQuery::All | ListQuery::Some | ListQuery::First => return holds,
             };
-            this.branch(holds, summand, GroundTerm::ABSENT)
+            let otherwise = if elements.is_item() { this.terms.number(0) } else { GroundTerm::ABSENT };
+            this.branch(holds, summand, otherwise)
         })
     }
 

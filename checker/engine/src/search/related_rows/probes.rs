@@ -83,7 +83,7 @@ impl Grounder<'_> {
     /// Appends the values of all operands of an expression, without short-circuit evaluation.
     pub(super) fn operands(&mut self, expr: &Expr, values: &mut Vec<GroundTerm>) {
         match expr {
-            Expr::Literal(_) | Expr::Gone => {}
+            Expr::Literal(_) | Expr::Position(_) | Expr::Gone => {}
             Expr::Time(time) => time.operands().for_each(|operand| self.operands(operand, values)),
             Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.operands(field, values)),
             Expr::Not(inner) | Expr::Convert(_, inner) => self.operands(inner, values),

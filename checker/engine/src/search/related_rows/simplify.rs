@@ -21,6 +21,7 @@
 use crate::search::related_rows::terms::{Combiner, Constant, GroundOp, GroundTerm, Terms};
 use crate::support::fast_map::Map;
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Arithmetic, ListEdit};
 
 impl Terms {
     /// Applies an operator to its operands.
@@ -38,7 +39,8 @@ impl Terms {
             | GroundOp::Content(_)
             | GroundOp::Exists(_)
             | GroundOp::Column(..)
-            | GroundOp::Element(_) => self.intern(operator, operands),
+            | GroundOp::Element(_)
+            | GroundOp::Position(_) => self.intern(operator, operands),
             GroundOp::Constant(_)
             | GroundOp::Not
             | GroundOp::Present
@@ -111,7 +113,7 @@ impl Terms {
     fn as_value(&self, term: GroundTerm) -> Option<Value> {
         match self.as_constant(term)? {
             Constant::Value(value) => Some(value.clone()),
-            Constant::Number(number) => Some(Value::Int((*number).try_into().ok()?)),
+            Constant::Number(number) => Value::integer(*number),
             Constant::Absent | Constant::Error => None,
         }
     }
@@ -146,21 +148,40 @@ impl Terms {
     /// Unrolls [`GroundOp::Each`] for a constant list.
     fn each(&mut self, combiner: Combiner, depth: u32, list: GroundTerm, body: GroundTerm) -> GroundTerm {
         let Some(items) = self.as_value(list).and_then(|list| list.elements()) else { return GroundTerm::ERROR };
-        let (operator, count) = match combiner {
-            Combiner::All => (GroundOp::All, items.len()),
-            Combiner::Any => (GroundOp::Any, items.len()),
-            Combiner::Sum => (GroundOp::Sum, items.len()),
-            Combiner::Tuple => (GroundOp::Tuple, items.len()),
-            // The result is that of the first element, and false for an empty list.
-            Combiner::First => (GroundOp::Any, 1),
-        };
+        let count = if combiner == Combiner::First { 1 } else { items.len() };
+        let element = self.intern(GroundOp::Element(depth), &[]);
+        let position = self.intern(GroundOp::Position(depth), &[]);
+        let mut values = Vec::new();
         let mut results = Vec::new();
-        for item in items.iter().take(count) {
-            let element = self.intern(GroundOp::Element(depth), &[]);
+        for (index, item) in (0..).zip(items.iter().take(count)) {
             let value = self.value(Some(item.clone()));
-            results.push(self.replace(body, depth, &mut Map::from_iter([(element, value)])));
+            let mut bindings = Map::from_iter([(element, value), (position, self.number(index))]);
+            values.push(value);
+            results.push(self.replace(body, depth, &mut bindings));
         }
-        self.apply(operator, &results)
+        match combiner {
+            Combiner::All => self.apply(GroundOp::All, &results),
+            // For `First`, the result is that of the first element, and false for an empty list.
+            Combiner::Any | Combiner::First => self.apply(GroundOp::Any, &results),
+            Combiner::Sum => self.apply(GroundOp::Sum, &results),
+            Combiner::Item => {
+                let zero = self.number(0);
+                results
+                    .into_iter()
+                    .fold(zero, |sum, result| self.apply(GroundOp::Arithmetic(Arithmetic::Add), &[sum, result]))
+            }
+            Combiner::Tuple => self.apply(GroundOp::Tuple, &results),
+            Combiner::Filter => self.filtered(&values, &results),
+        }
+    }
+
+    /// Builds the list of the values whose condition holds.
+    fn filtered(&mut self, values: &[GroundTerm], conditions: &[GroundTerm]) -> GroundTerm {
+        let empty = self.value(Some(Value::List([].into())));
+        values.iter().zip(conditions).fold(empty, |list, (value, is_kept)| {
+            let longer = self.apply(GroundOp::Edit(ListEdit::Append), &[list, *value]);
+            self.apply(GroundOp::If, &[*is_kept, longer, list])
+        })
     }
 
     /// Substitutes a value for [`GroundOp::Element`] of this depth in a term. `done` has the terms whose replacement is

@@ -79,6 +79,8 @@ pub(super) enum GroundOp {
     Set,
     /// The element that the enclosing [`GroundOp::Each`] of this depth binds.
     Element(u32),
+    /// The index of that element.
+    Position(u32),
     /// The combined results of the second operand for the elements of the first. The number is the depth.
     Each(Combiner, u32),
     /// The first operand, a list, after an edit by the second.
@@ -93,6 +95,10 @@ pub(super) enum Combiner {
     Sum,
     Tuple,
     First,
+    /// The sum without a limit, of results that are 0 for all elements but one.
+    Item,
+    /// The list of the elements whose result is true.
+    Filter,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -129,7 +135,11 @@ impl TermData {
             end: narrow(operands.end),
             reads: read.map_or(0, read_bit),
             columns,
-            first: if matches!(operator, GroundOp::Element(_)) { Some(ELEMENT_IDENTITY) } else { read },
+            first: if matches!(operator, GroundOp::Element(_) | GroundOp::Position(_)) {
+                Some(ELEMENT_IDENTITY)
+            } else {
+                read
+            },
             may_fail: matches!(operator, GroundOp::Edit(_) | GroundOp::Present | GroundOp::Record | GroundOp::Field(_)),
         }
     }

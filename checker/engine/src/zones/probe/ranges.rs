@@ -76,7 +76,9 @@ fn type_at<'s>(system: &'s System, entity: &'s Entity, position: &[usize]) -> &'
 }
 
 /// Returns the constraints `low <= variable <= high`.
-fn range_constraints(variable: ZoneVariable, low: i64, high: i64) -> [Constraint; 2] {
+fn range_constraints(variable: ZoneVariable, low: i128, high: i128) -> [Constraint; 2] {
+    // The greatest `i64` is no limit.
+    let [low, high] = [low, high].map(|end| i64::try_from(end).unwrap_or(i64::MAX));
     [
         Constraint { left: variable, right: ZERO, most: high },
         Constraint { left: ZERO, right: variable, most: low.saturating_neg() },

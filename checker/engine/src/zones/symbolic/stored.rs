@@ -21,6 +21,21 @@ impl Symbolic<'_, '_> {
     ) -> Result<Option<Value>, NoValue> {
         Ok(match source {
             ValueExpr::Literal(literal) => Some(Value::from(literal)),
+            ValueExpr::Retained(retained) => {
+                let kept = retained.kept();
+                let items = self.present(&kept.list, at)?.elements().ok_or(NoValue::Unevaluable)?;
+                let mut list = Vec::new();
+                for (index, item) in items.iter().enumerate() {
+                    if self.holds(&kept.condition, &at.with_element(index, item))? {
+                        list.push(item.clone());
+                    }
+                }
+                Some(Value::List(list.into()))
+            }
+            ValueExpr::If(choice) => {
+                let holds = self.holds(choice.condition(), at)?;
+                self.stored(choice.branch(holds), at, clamping)?
+            }
             ValueExpr::Absent => None,
             ValueExpr::Path(path) => self.find(path, at)?,
             ValueExpr::Record(_, fields) => {
@@ -61,7 +76,7 @@ impl Symbolic<'_, '_> {
         }
 
         match sum.as_constant() {
-            Some(constant) => i64::try_from(constant).map(Value::Int).map_err(|_| NoValue::Unevaluable),
+            Some(constant) => Value::integer(constant).ok_or(NoValue::Unevaluable),
             None => Ok(Placeholder { referent: self.add_computed(sum), is_instant: false }.value()),
         }
     }

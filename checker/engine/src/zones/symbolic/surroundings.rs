@@ -41,7 +41,7 @@ impl<'w> Surroundings<'w> {
     }
 
     /// Binds an element of a list.
-    pub(super) fn with_element(&self, element: &'w Value) -> Self {
-        Self { scope: self.scope.clone().with_element(element), ..*self }
+    pub(super) fn with_element(&self, index: usize, element: &'w Value) -> Self {
+        Self { scope: self.scope.clone().with_element(index, element), ..*self }
     }
 }

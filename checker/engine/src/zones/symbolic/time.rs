@@ -82,7 +82,7 @@ impl Symbolic<'_, '_> {
 /// Returns `months(from, count)` as the interpreter computes it. Both instants count from [`CLOCK_START`].
 pub(in crate::zones) fn months(system: &System, from: i128, count: i64) -> Option<i128> {
     let from = i64::try_from(from).ok()?.checked_add(CLOCK_START)?;
-    let [from, count] = [from, count].map(|number| Box::new(Expr::Literal(Literal::Int(number))));
+    let [from, count] = [from, count].map(|number| Box::new(Expr::Literal(Literal::Int(number.into()))));
     let instant = Scope::world(system, &World::empty(system)).exact(&Expr::Time(Time::Months(from, count)));
     Some(instant.ok()? - i128::from(CLOCK_START))
 }

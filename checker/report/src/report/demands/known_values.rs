@@ -65,8 +65,9 @@ impl<'a> KnownValues<'a> {
                 Some(KnownValue::Constant(Literal::Bool(self.truth(condition)?)))
             }
             ValueExpr::Number(number) => self.operand(number),
+            ValueExpr::If(choice) => self.assigned(choice.branch(self.truth(choice.condition())?)),
             ValueExpr::Absent => Some(KnownValue::Absent),
-            ValueExpr::Record(..) | ValueExpr::List(..) => None,
+            ValueExpr::Retained(_) | ValueExpr::Record(..) | ValueExpr::List(..) => None,
         }
     }
 

@@ -39,7 +39,7 @@ impl FarEnd<'_> {
 
     fn is_near(&self, limit: &Expr) -> bool {
         let Expr::Literal(literal) = limit else { return false };
-        matches!(literal.base(), Literal::Int(number) if self.value.abs_diff(i128::from(*number)) <= 1)
+        matches!(literal.base(), Literal::Int(number) if self.value.abs_diff(*number) <= 1)
     }
 
     fn depends_on(&self, tested: &Expr) -> bool {
@@ -51,8 +51,8 @@ impl FarEnd<'_> {
 fn far_ends<'a>(system: &System, command: &'a Command) -> Vec<FarEnd<'a>> {
     let mut ends = Vec::new();
     for change in command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity)) {
-        for set in change.sets {
-            if let ValueExpr::Number(stored) = &set.value
+        for (set, value) in change.sets.iter().flat_map(|set| std::iter::repeat(set).zip(set.value.alternatives())) {
+            if let ValueExpr::Number(stored) = value
                 && let (ValueSort::Int, (low, high)) =
                     sort_of(system, &system.entity(change.entity).field(set.field).ty)
             {

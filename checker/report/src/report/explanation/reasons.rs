@@ -98,7 +98,7 @@ impl<'a> ReasonWriter<'_, 'a> {
             Expr::Path(path) => Vec::from_iter(self.read_path(path, scope, printer)),
             Expr::Count(_) | Expr::Sum(..) | Expr::Elements(_) if self.situation.unknown.is_read_by(expr) => Vec::new(),
             Expr::Count(_) | Expr::Sum(..) | Expr::Elements(_) => {
-                scope.number(expr).map(|number| with_value(number.to_string())).unwrap_or_default()
+                scope.exact(expr).map(|number| with_value(number.to_string())).unwrap_or_default()
             }
             Expr::Time(Time::Now) => {
                 let now = scope.exact(expr).ok().and_then(|now| i64::try_from(now).ok());

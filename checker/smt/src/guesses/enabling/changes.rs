@@ -70,6 +70,9 @@ fn changes_of_row(system: &System, change: Change<'_>, row: &Root) -> Vec<Expr> 
 
 /// Returns a condition that implies that assigning a value changes the field at a path.
 fn assignment_changes(system: &System, field: &Field, path: &Path, value: &ValueExpr) -> Option<Expr> {
+    if let ValueExpr::If(choice) = value {
+        return Some(choice.for_chosen(|value| assignment_changes(system, field, path, value).unwrap_or(Expr::NEVER)));
+    }
     let content_differs = content_differs(system, field, path, value);
     if !field.optional {
         return content_differs;
@@ -149,6 +152,11 @@ fn as_operand(value: &ValueExpr) -> Option<Expr> {
         ValueExpr::Literal(literal) => Some(Expr::Literal(literal.clone())),
         ValueExpr::Path(path) => Some(Expr::Path(path.clone())),
         ValueExpr::Number(number) if !number.is_condition() => Some((**number).clone()),
-        ValueExpr::Number(_) | ValueExpr::Record(..) | ValueExpr::Absent | ValueExpr::List(..) => None,
+        ValueExpr::Number(_)
+        | ValueExpr::Retained(_)
+        | ValueExpr::Record(..)
+        | ValueExpr::Absent
+        | ValueExpr::List(..)
+        | ValueExpr::If(_) => None,
     }
 }

@@ -101,8 +101,8 @@ fn applies_to(rule: &StepBody, declared: &DeclaredChange<'_>) -> bool {
 /// Lists the elements that a change appends to the list in a field, or inserts into it.
 fn added_elements<'s>(change: &Change<'s>, field: FieldId) -> Vec<&'s ValueExpr> {
     let mut added = Vec::new();
-    for set in change.sets.iter().filter(|set| set.field == field) {
-        if let ValueExpr::List(_, edits) = &set.value {
+    for value in change.sets.iter().filter(|set| set.field == field).flat_map(|set| set.value.alternatives()) {
+        if let ValueExpr::List(_, edits) = value {
             added.extend(edits.iter().filter(|(edit, _)| *edit != ListEdit::Remove).map(|(_, element)| element));
         }
     }

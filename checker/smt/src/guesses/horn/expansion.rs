@@ -36,7 +36,7 @@ fn distributed(compound: &Number, factor: &Number) -> Option<Number> {
             };
             Some(times(constant, &expanded(&times(other, factor))))
         }
-        Arithmetic::Div | Arithmetic::Rem => None,
+        Arithmetic::Div | Arithmetic::Rem | Arithmetic::Bits(..) => None,
     }
 }
 

@@ -176,9 +176,8 @@ impl<'s> RowTuple<'s> {
             if let Variable { range: (_, greatest), meaning: Meaning::Number(counter), .. } = &self.variables[index]
                 && read.contains(&index)
                 && value.parts().contains(&&Number::Constant(*greatest))
-                && let Ok(greatest) = i64::try_from(*greatest)
             {
-                add_new(&mut conditions, compare(Comparison::Lt, counter, &int(greatest)));
+                add_new(&mut conditions, compare(Comparison::Lt, counter, &int(*greatest)));
             }
         }
         conditions

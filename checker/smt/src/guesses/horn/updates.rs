@@ -46,20 +46,31 @@ impl HornTranslator<'_> {
             }
         };
 
-        match (self.update_of(field, change), part) {
-            (FieldUpdate::Kept, _) => before,
-            (FieldUpdate::Absent, _) => ZERO,
-            (FieldUpdate::Assigned(value), RowPart::Presence(_)) => self.presence(value),
-            (FieldUpdate::Assigned(list), RowPart::Length(_)) => self.total(list, ListTotal::Length),
-            (FieldUpdate::Assigned(list), RowPart::Sum(_)) => self.total(list, ListTotal::Sum),
-            (FieldUpdate::Assigned(value), _) => self.stored_value(field, value),
+        match self.update_of(field, change) {
+            FieldUpdate::Kept => before,
+            FieldUpdate::Absent => ZERO,
+            FieldUpdate::Assigned(value) => self.assigned_part(field, part, value),
+        }
+    }
+
+    /// Returns the value of one variable after an assignment to its field.
+    fn assigned_part(&mut self, field: FieldId, part: RowPart, value: &ValueExpr) -> Number {
+        match (value, part) {
+            (ValueExpr::Absent, _) => ZERO,
+            (ValueExpr::If(choice), _) => {
+                let [then, otherwise] = choice.branches().map(|branch| self.assigned_part(field, part, branch));
+                self.condition(choice.condition()).choose(then, otherwise)
+            }
+            (_, RowPart::Presence(_)) => self.presence(value),
+            (list, RowPart::Length(_)) => self.total(list, ListTotal::Length),
+            (list, RowPart::Sum(_)) => self.total(list, ListTotal::Sum),
+            _ => self.stored_value(field, value),
         }
     }
 
     fn update_of<'c>(&self, field: FieldId, change: &Change<'c>) -> FieldUpdate<'c> {
         let last_assignment = change.sets.iter().rfind(|set| set.field == field);
         match last_assignment.map(|set| &set.value) {
-            Some(ValueExpr::Absent) => FieldUpdate::Absent,
             Some(value) => FieldUpdate::Assigned(value),
             None if self.scope.has_row && !change.clears.contains(&field) => FieldUpdate::Kept,
             None => FieldUpdate::Absent,
@@ -102,9 +113,12 @@ impl HornTranslator<'_> {
                 self.number(&over(query, path, Expr::ALWAYS))
             }
             ValueExpr::List(base, edits) => self.total_after_edits(base, edits, wanted),
-            ValueExpr::Literal(_) | ValueExpr::Number(_) | ValueExpr::Record(..) | ValueExpr::Absent => {
-                self.draft.any_number()
-            }
+            ValueExpr::Literal(_)
+            | ValueExpr::Number(_)
+            | ValueExpr::Retained(_)
+            | ValueExpr::Record(..)
+            | ValueExpr::Absent
+            | ValueExpr::If(_) => self.draft.any_number(),
         }
     }
 
@@ -147,6 +161,8 @@ fn as_expr(value: &ValueExpr) -> Option<Expr> {
         ValueExpr::Literal(literal) => Some(Expr::Literal(literal.clone())),
         ValueExpr::Path(path) => Some(Expr::Path(path.clone())),
         ValueExpr::Number(number) => Some((**number).clone()),
-        ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => None,
+        ValueExpr::Retained(_) | ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent | ValueExpr::If(_) => {
+            None
+        }
     }
 }

@@ -66,7 +66,12 @@ pub(super) fn movable_value(value: &ValueExpr) -> Option<Expr> {
         ValueExpr::Literal(literal) => Expr::Literal(literal.clone()),
         ValueExpr::Path(path) => Expr::Path(path.clone()),
         ValueExpr::Number(number) if !number.is_condition() => (**number).clone(),
-        ValueExpr::Number(_) | ValueExpr::Record(..) | ValueExpr::Absent | ValueExpr::List(..) => return None,
+        ValueExpr::Number(_)
+        | ValueExpr::Retained(_)
+        | ValueExpr::Record(..)
+        | ValueExpr::Absent
+        | ValueExpr::List(..)
+        | ValueExpr::If(_) => return None,
     };
     let counts_or_sums = expr.contains(Aggregate::is_number);
     let reads_list_element = roots_in(&expr).iter().any(|root| matches!(root, Root::Element(_)));

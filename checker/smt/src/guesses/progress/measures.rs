@@ -187,7 +187,7 @@ pub(super) fn moduli(system: &System, entity: EntityId) -> BTreeSet<i64> {
     let mut moduli = BTreeSet::new();
     let outcomes = system.commands_on(entity).flat_map(|(_, command)| &command.outcomes);
     for outcome in outcomes {
-        let computed = outcome.sources().filter_map(|value| match value {
+        let computed = outcome.sources().flat_map(ValueExpr::alternatives).filter_map(|value| match value {
             ValueExpr::Number(number) => Some(&**number),
             _ => None,
         });

@@ -16,6 +16,7 @@ pub(super) fn guesses_from_assignments(viewpoint: &Viewpoint, sets: &[Assignment
     for set in sets {
         let field = field_of(set);
         match &set.value {
+            ValueExpr::If(_) => guesses.extend(guesses_from_assignments(viewpoint, &set.alternatives())),
             // `set { tries = 0 }` suggests `a.tries == 0`.
             ValueExpr::Literal(literal) => {
                 guesses.push(compare(Comparison::Eq, &field, &Expr::Literal(literal.clone())));
@@ -31,7 +32,11 @@ pub(super) fn guesses_from_assignments(viewpoint: &Viewpoint, sets: &[Assignment
                 guesses.push(compare(Comparison::Eq, &field, &value));
                 guesses.extend(relative_to_stored_now(set, &value, sets));
             }
-            ValueExpr::Path(_) | ValueExpr::Record(..) | ValueExpr::Absent | ValueExpr::List(..) => {}
+            ValueExpr::Path(_)
+            | ValueExpr::Retained(_)
+            | ValueExpr::Record(..)
+            | ValueExpr::Absent
+            | ValueExpr::List(..) => {}
         }
     }
     guesses

@@ -168,6 +168,11 @@ fn add_copies(value: &ValueExpr, field: Path, known: &mut Vec<KnownValue>) {
                 add_copies(part, Path { root: ROW, steps }, known);
             }
         }
-        ValueExpr::Literal(_) | ValueExpr::Number(_) | ValueExpr::List(..) | ValueExpr::Absent => {}
+        ValueExpr::If(choice) => choice.branches().into_iter().for_each(|it| add_copies(it, field.clone(), known)),
+        ValueExpr::Literal(_)
+        | ValueExpr::Number(_)
+        | ValueExpr::Retained(_)
+        | ValueExpr::List(..)
+        | ValueExpr::Absent => {}
     }
 }

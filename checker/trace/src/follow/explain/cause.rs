@@ -118,8 +118,8 @@ pub(crate) fn own_change<'a>(command: &Command, outcome: &'a Outcome) -> Change<
 fn has_lists(outcome: &Outcome) -> bool {
     fn is_edit(value: &ValueExpr) -> bool {
         match value {
-            ValueExpr::List(..) => true,
-            ValueExpr::Record(_, fields) => fields.iter().any(is_edit),
+            ValueExpr::List(..) | ValueExpr::Retained(_) => true,
+            ValueExpr::Record(..) | ValueExpr::If(_) => value.parts().into_iter().any(is_edit),
             ValueExpr::Number(number) => reads_list(number),
             ValueExpr::Literal(_) | ValueExpr::Path(_) | ValueExpr::Absent => false,
         }

@@ -66,7 +66,7 @@ impl Groups {
         let group = self.by_key.entry(key.clone()).or_default();
         let has_other_rows = group.count > 0;
         group.count += 1;
-        group.sum += i128::from(*amount);
+        group.sum += *amount;
         if matches!(summary, Summary::Keys) {
             group.keys.insert(row.clone());
         }
@@ -84,7 +84,7 @@ impl Groups {
 
         let group = self.by_key.get_mut(key)?;
         group.count -= 1;
-        group.sum -= i128::from(*amount);
+        group.sum -= *amount;
         group.keys.remove(row);
         let has_other_rows = group.count > 0;
         if !has_other_rows {

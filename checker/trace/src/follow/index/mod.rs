@@ -46,7 +46,7 @@ pub(crate) enum IndexPlace {
     /// The place depends on something unknown.
     Unknown,
     /// The group, and the amount that the row adds to its sum.
-    In(IndexKey, i64),
+    In(IndexKey, i128),
 }
 
 /// Something that an evaluation has read besides its own row.

@@ -34,7 +34,7 @@ use super::knowledge::Knowledge;
 use super::standing::Doubt;
 use super::track::{Branching, FirstBreach, LineResult, TraceSetup, Tracker};
 use crate::line::LogLine;
-use selvedge_core::sort::sort_by_key;
+use selvedge_spec::sort::sort_by_key;
 use std::rc::Rc;
 
 /// The greatest number of histories that are followed at the same time. A further one is dropped.

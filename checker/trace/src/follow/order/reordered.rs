@@ -15,8 +15,8 @@ use super::{Histories, History, MAX_HISTORIES};
 use crate::follow::LogFinding;
 use crate::follow::track::{Branching, LineResult, SearchPurpose};
 use crate::line::LogLine;
-use selvedge_core::sort::sort_by_key;
 use selvedge_spec::ir::System;
+use selvedge_spec::sort::sort_by_key;
 use std::rc::Rc;
 
 /// The greatest number of rows with which a search begins. Each history has a copy of them.

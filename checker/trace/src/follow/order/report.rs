@@ -13,7 +13,7 @@ use crate::follow::judge::{RuleSubject, Watched};
 use crate::follow::standing::Doubt;
 use crate::follow::track::{Acceptance, Breach};
 use crate::line::LogLine;
-use selvedge_core::sort::sort_by_key;
+use selvedge_spec::sort::sort_by_key;
 
 impl Histories<'_> {
     /// Reports a line that no history explains, and applies it all the same to the one that came closest. The other

@@ -14,7 +14,7 @@ use selvedge_spec::interpret::Value;
 use std::collections::BTreeSet;
 
 /// The greatest range of which every integer is tried.
-const SMALL_RANGE: u64 = 32;
+const SMALL_RANGE: u128 = 32;
 
 /// The greatest number of constants whose sums and differences are tried.
 const MAX_COMBINED: usize = 12;
@@ -90,8 +90,9 @@ impl Constants {
         condition.visit(&mut |part| match part {
             Term::Int(number) => _ = numbers.insert(*number),
             Term::Variable(Variable { domain: VariableDomain::Int(low, high), .. }) => {
-                let declared = [*low, *high].into_iter().filter(|limit| ![i64::MIN, i64::MAX].contains(limit));
-                numbers.extend(declared.map(i128::from));
+                let declared =
+                    [*low, *high].into_iter().filter(|limit| ![i64::MIN, i64::MAX].map(i128::from).contains(limit));
+                numbers.extend(declared);
             }
             Term::Constant(Value::Timestamp(instant)) => _ = instants.insert(instant.as_nanosecond()),
             Term::Constant(value @ (Value::Text(_) | Value::Json(_) | Value::List(_))) => {
@@ -111,17 +112,12 @@ pub(super) fn values_to_try(condition: &Term, variable: Variable, candidates: Ca
     match variable.domain {
         VariableDomain::Bool => vec![Term::Bool(false), Term::Bool(true)],
         VariableDomain::Enum(count) => (0..count).map(|index| Term::Constant(Value::Variant(index))).collect(),
-        VariableDomain::Int(low, high) if has_few_values(variable) => {
-            (low..=high).map(|number| Term::Int(number.into())).collect()
-        }
+        VariableDomain::Int(low, high) if has_few_values(variable) => (low..=high).map(Term::Int).collect(),
         VariableDomain::Int(low, high) => {
             if !candidates.are_complete() && numbers.len() <= MAX_COMBINED {
                 numbers = sums_and_differences(&numbers);
             }
-            around(&numbers, reach)
-                .filter(|number| (low.into()..=high.into()).contains(number))
-                .map(Term::Int)
-                .collect()
+            around(&numbers, reach).filter(|number| (low..=high).contains(number)).map(Term::Int).collect()
         }
         VariableDomain::Instant => {
             let instants = around(&instants, reach).filter_map(|nanos| Timestamp::from_nanosecond(nanos).ok());

@@ -41,8 +41,8 @@ pub(crate) struct TermEvaluator<'a> {
     after: RowRef<'a>,
     /// The row of the innermost quantifier.
     bound: Option<QuantifiedRow<'a>>,
-    /// The bound elements of lists, outermost first.
-    elements: &'a [&'a Value],
+    /// The bound elements of lists with their indices, outermost first.
+    elements: &'a [(i128, &'a Value)],
     /// The row that `also E[key]` changes.
     target: Option<(&'a Lookup, RowRef<'a>)>,
     /// Limits and records the reads of other rows. An aggregate that exceeds the limit is unknown.
@@ -162,6 +162,7 @@ impl<'a> TermEvaluator<'a> {
                 self.read(root, |row| Term::Bool(row.state().is_some_and(|state| states.contains(&state))))
             }
             Expr::Exists(root, exists) => self.read(root, |row| Term::Bool(row.state().is_some() == *exists)),
+            Expr::Position(depth) => Term::Int(self.elements[*depth].0),
             Expr::Elements(elements) => self.over_elements(elements),
             // `basis is gone` is about the time since the command was issued, which the evaluator does not know.
             Expr::Gone => Term::Unknown,
@@ -239,7 +240,7 @@ impl<'a> TermEvaluator<'a> {
         let start = match (&path.root, path.steps.first()) {
             (Root::Input, Some(Step::Input(index))) => self.input[*index].clone(),
             // These two roots are values themselves. Their first step, `Step::Element` or `Slot::Key`, selects nothing.
-            (Root::Element(depth), _) => self.elements[*depth].into(),
+            (Root::Element(depth), _) => self.elements[*depth].1.into(),
             (Root::Key(_, key), _) => self.term(key),
             (root, Some(Step::Slot(slot))) => self.read(root, |row| row.slot(*slot)),
             _ => Term::Unknown,

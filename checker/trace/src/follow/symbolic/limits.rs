@@ -19,9 +19,7 @@ impl Limits {
         match term {
             Term::Int(number) => Self { low: *number, high: *number },
             Term::AtLeast(number) => Self { low: *number, ..Self::NONE },
-            Term::Variable(Variable { domain: VariableDomain::Int(low, high), .. }) => {
-                Self { low: (*low).into(), high: (*high).into() }
-            }
+            Term::Variable(Variable { domain: VariableDomain::Int(low, high), .. }) => Self { low: *low, high: *high },
             Term::Node(Operator::Arithmetic(operator), sides) => match (operator, &sides[..]) {
                 (Rem, [_, divisor]) => Self { low: 0, high: Self::of(divisor).high - 1 },
                 (Add, [left, Term::Int(offset)]) => Self::of(left).shifted(*offset),

@@ -175,7 +175,7 @@ mod tests {
 
     #[test]
     fn a_new_key_is_found_among_many_rows() {
-        for domain in [VariableDomain::Int(i64::MIN, i64::MAX), VariableDomain::Int(0, 1_000_000)] {
+        for domain in [VariableDomain::Int(i64::MIN.into(), i64::MAX.into()), VariableDomain::Int(0, 1_000_000)] {
             let key = Term::Variable(Variable { id: 0, domain });
             let is_new = Term::all((0..10_000).map(|used| key.compare(Ne, &Term::Int(used))));
             assert_eq!(Solver::default().solve(&is_new), Satisfiable::Yes);

@@ -42,10 +42,10 @@ pub(super) enum VariableDomain {
     /// This many variants.
     Enum(usize),
     /// An inclusive range.
-    Int(i64, i64),
+    Int(i128, i128),
     Instant,
     /// Strings whose length is in an inclusive range.
-    Text(i64, i64),
+    Text(i128, i128),
     /// Lists or JSON values.
     Opaque,
 }
@@ -74,7 +74,7 @@ impl From<&Value> for Term {
     fn from(value: &Value) -> Self {
         match value {
             Value::Bool(value) => Self::Bool(*value),
-            Value::Int(value) => Self::Int((*value).into()),
+            Value::Int(value) => Self::Int(*value),
             value => Self::Constant(value.clone()),
         }
     }
@@ -100,7 +100,7 @@ impl Term {
     pub(crate) fn value(&self) -> Option<Value> {
         match self {
             Self::Bool(value) => Some(Value::Bool(*value)),
-            Self::Int(value) => i64::try_from(*value).ok().map(Value::Int),
+            Self::Int(value) => Value::integer(*value),
             Self::Constant(value) => Some(value.clone()),
             _ => None,
         }

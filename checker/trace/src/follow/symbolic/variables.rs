@@ -13,6 +13,7 @@ use super::row::{Possibility, SymbolicRow};
 use super::term::{Term, Variable, VariableDomain};
 use crate::line::Window;
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::IntRange;
 use selvedge_spec::ir::{Comparison, Entity, Fact, Field, Known, Limit, Presence, System, Type, TypeKind};
 
 const FIRST_NEW: u32 = 1 << 16;
@@ -21,7 +22,7 @@ const LENGTH_OFFSET: u32 = 1 << 31;
 impl Variable {
     /// The value of `now` in the step of this number, in milliseconds.
     pub(super) fn now(step: u32, window: Window) -> Self {
-        Self { id: u32::MAX - step, domain: VariableDomain::Int(window.first, window.last) }
+        Self { id: u32::MAX - step, domain: VariableDomain::Int(window.first.into(), window.last.into()) }
     }
 
     /// The length of this variable, if it is a text.
@@ -68,9 +69,9 @@ impl<'a> Variables<'a> {
 
         let domain = match ty {
             Type::Bool => VariableDomain::Bool,
-            Type::Int => VariableDomain::Int(i64::MIN, i64::MAX),
+            Type::Int => VariableDomain::Int(IntRange::INT.low, IntRange::INT.high),
             Type::Timestamp => VariableDomain::Instant,
-            Type::String => VariableDomain::Text(0, i64::MAX),
+            Type::String => VariableDomain::Text(0, IntRange::INT.high),
             Type::Json | Type::List(_) | Type::Set(_) => VariableDomain::Opaque,
             Type::Ref(entity) => return self.value(system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
@@ -96,7 +97,7 @@ impl<'a> Variables<'a> {
 
 /// The condition under which a value satisfies a fact.
 fn satisfies(fact: &Fact, value: &Term) -> Term {
-    let limit = |comparison, limit: i64| value.compare(comparison, &Term::Int(limit.into()));
+    let limit = |comparison, limit: i128| value.compare(comparison, &Term::Int(limit));
     let allowed = match &fact.value {
         Known::Any => Term::Bool(true),
         Known::Bool(known) => value.equals(&Term::Bool(*known)),

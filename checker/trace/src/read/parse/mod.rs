@@ -55,13 +55,13 @@ pub(crate) struct Decoded {
 /// The reason why a line is invalid, with its row and its time as far as these are clear.
 pub(crate) struct Problem {
     pub(crate) flaw: Flaw,
-    pub(crate) row: Option<RowId>,
+    pub(crate) row: Option<Box<RowId>>,
     pub(crate) at: Option<LineTime>,
 }
 
 impl Problem {
     pub(crate) fn about(row: Option<RowId>, flaw: impl Into<Flaw>) -> Self {
-        Self { flaw: flaw.into(), row, at: None }
+        Self { flaw: flaw.into(), row: row.map(Box::new), at: None }
     }
 }
 

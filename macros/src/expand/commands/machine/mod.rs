@@ -1,6 +1,7 @@
 //! The public methods of a typed machine. They call the code that the dispatcher calls, and return the next state.
 
 pub(crate) mod results;
+pub(crate) mod rust_calls;
 pub(crate) mod targets;
 
 pub(super) use targets::target_depends_on_source;
@@ -9,10 +10,11 @@ use super::command_in_state::CommandInState;
 use super::effects::{const_keyword, effect_method, event_type, now_argument};
 use super::signatures::{Signature, expand_input, expand_own_input, parameter};
 use crate::expand::scope::{Docs, Scope};
-use crate::expand::types::narrowed::has_range_test;
+use selvedge_spec::ir::CommandId;
+
 use proc_macro2::TokenStream;
 use quote::quote;
-use results::{error_type, expand_call, expand_output, expand_refusal, output_type};
+use results::{error_type, expand_call, expand_output, output_type};
 use selvedge_spec::ir::Outcome;
 use targets::NextState;
 
@@ -39,38 +41,55 @@ pub(super) fn expand_constructors(scope: &Scope<'_>) -> Option<TokenStream> {
 
     let input = expand_input(command, &key, scope);
     let mut statements = quote!(let input = #input;);
-    let mut panics = TokenStream::new();
-    if has_range_test(command, scope) {
-        statements.extend(quote!(#private::assert_fits(input.__fits());));
-        panics = quote!(#[doc = "\n # Panics\n If a `u64` exceeds `i64::MAX`, or a `usize` exceeds `u32::MAX`."]);
-    }
     let create = effect_method(created, scope);
     let now = now_argument(created);
-    statements.extend(quote!(let row = input.#create(#now);));
+    let outcomes = CommandInState::new(scope, CommandId(0), None);
+    let can_fail = outcomes.outcomes.len() > 1;
+    let row_or_error = outcomes.expand_outcomes(&outcomes.roots(quote!()), scope, |outcome| {
+        if !outcome.is_rejection() {
+            return quote!(input.#create(#now));
+        }
+        let error = results::expand_error(command, outcome, &outcomes.expand_answer(outcome, &quote!(), scope), scope);
+        quote!(return ::core::result::Result::Err(#error))
+    });
+    if can_fail {
+        let state_enum = scope.state_enum(entity);
+        let state = scope.ident(&entity.state(entity.initial[0]).name);
+        statements.extend(quote!(#[allow(unused_variables)] let state = #state_enum::#state;));
+    }
+    statements.extend(quote!(let row = #row_or_error;));
+    let error = error_type(scope);
+    let result = |ty: TokenStream| if can_fail { quote!(::core::result::Result<#ty, #error>) } else { ty };
+    let succeed = |value: TokenStream| if can_fail { quote!(::core::result::Result::Ok(#value)) } else { value };
+    let errors =
+        if can_fail { quote!(#[doc = "\n# Errors\nIf the guard of `new` refuses the values."]) } else { quote!() };
 
     let visibility = scope.transition_visibility(&[command]);
-    let constant = const_keyword(command, scope);
+    let constant = if can_fail { None } else { const_keyword(command, scope) };
     let holder = if scope.is_sealed() {
         quote!(#private::typed::with(row, ()))
     } else {
         quote!(#private::DefaultHolder::hold(row))
     };
     let new_with = scope.unreserved_method(entity, "new_with");
+    let [plain_type, carrying_type] = [quote!(Self), quote!(#typed_row<#initial, #krate::With<#row, R>>)].map(result);
+    let [plain, carrying] =
+        [quote!(Self::of(#holder)), quote!(#typed_row::of(#private::typed::with(row, carried)))].map(succeed);
     Some(quote! {
         #[allow(clippy::too_many_arguments, clippy::new_without_default)]
         impl #typed_row<#initial> {
             /// Creates a machine in its initial state.
-            #panics
-            #visibility #constant fn new(#(#names: #types),*) -> Self {
+            #errors
+            #visibility #constant fn new(#(#names: #types),*) -> #plain_type {
                 #statements
-                Self::of(#holder)
+                #plain
             }
 
             /// Creates a machine in its initial state that carries a value, without an allocation.
-            #panics
-            #visibility #constant fn #new_with<R>(carried: R #(, #names: #types)*) -> #typed_row<#initial, #krate::With<#row, R>> {
+            #errors
+            #visibility #constant fn #new_with<R>(carried: R #(, #names: #types)*) -> #carrying_type {
                 #statements
-                #typed_row::of(#private::typed::with(row, carried))
+                #carrying
             }
         }
     })
@@ -83,27 +102,28 @@ pub(super) fn expand_transition(command: &CommandInState<'_>, docs: &Docs, scope
     let krate = scope.krate();
     let private = scope.private();
     let declared = command.command;
-    let success = Success::new(command, scope)?;
-    let can_fail = command.transitions().len() < command.outcomes.len() || has_range_test(declared, scope);
+    command.transitions().first()?;
+    let success = Success::new(command, scope);
+    let can_fail = command.successes(scope).len() < command.outcomes.len();
 
-    let mut result = success.expand_type(scope);
+    // An error that changes the state returns the machine in any state.
+    let any = scope.any_type(command.entity);
+    let fails_elsewhere =
+        command.transitions().iter().any(|it| scope.failure(it).is_some() && it.taken_move().is_some());
+    let (subject, of_row) =
+        if fails_elsewhere { (quote!(#any<R>), quote!(#any::of)) } else { (quote!(Self), quote!(Self::of)) };
+
+    let mut result = success.as_ref().map_or(quote!(::core::convert::Infallible), |success| success.expand_type(scope));
     if can_fail {
         let error = error_type(scope);
-        result = quote!(::core::result::Result<#result, #krate::Rejected<Self, #error>>);
+        result = quote!(::core::result::Result<#result, #krate::Rejected<#subject, #error>>);
     }
     let accept = |outcome: &Outcome| {
-        let value = success.expand_value(outcome, scope);
-        if can_fail { quote!(::core::result::Result::Ok(#value)) } else { value }
+        let value = success.as_ref().map(|success| success.expand_value(outcome, scope));
+        if can_fail { quote!(::core::result::Result::Ok(#value)) } else { quote!(#value) }
     };
-    let reject =
-        |error| quote!(::core::result::Result::Err(#krate::Rejected { error: #error, subject: Self::of(next.row.0) }));
-
-    let mut body = TokenStream::new();
-    if has_range_test(declared, scope) {
-        let refusal = reject(expand_refusal(declared, scope));
-        body = quote!(if !input.__fits() { return #refusal; });
-    }
-    body.extend(expand_call(command, &quote!(next), &accept, &reject, scope));
+    let reject = |_: &Outcome, error| quote!(::core::result::Result::Err(#krate::Rejected { error: #error, subject: #of_row(next.row.0) }));
+    let body = expand_call(command, &quote!(next), &accept, &reject, scope);
 
     let Signature { method, names, types } = Signature::of_transition(declared, scope);
     let visibility = scope.transition_visibility(&[declared]);
@@ -131,7 +151,7 @@ struct Success<'a> {
 
 impl<'a> Success<'a> {
     fn new(command: &CommandInState<'a>, scope: &Scope<'_>) -> Option<Self> {
-        let outcomes = command.transitions();
+        let outcomes = command.successes(scope);
         let first = *outcomes.first()?;
         let events = |outcome: &'a Outcome| outcome.emits.iter().map(|emission| emission.event);
         let sample = outcomes.iter().all(|other| events(other).eq(events(first))).then_some(first);

@@ -10,7 +10,7 @@ use selvedge_spec::ir::{Command, Outcome, Payload};
 /// The greatest number of events of one transition.
 pub(crate) fn most_events(scope: &Scope<'_>) -> usize {
     let outcomes = scope.system.commands.iter().flat_map(|command| &command.outcomes);
-    outcomes.map(|outcome| outcome.emits.len()).max().unwrap_or(0)
+    outcomes.filter(|outcome| scope.failure(outcome).is_none()).map(|outcome| outcome.emits.len()).max().unwrap_or(0)
 }
 
 /// The type that fits the events of every transition: `()`, `Option<TcpEvent>` or an iterator.
@@ -125,6 +125,15 @@ pub(crate) fn expand_error(command: &Command, outcome: &Outcome, data: &TokenStr
     quote!(#error_enum::#variant(#data))
 }
 
+/// The error that has the fields of the variable `event`.
+fn expand_failure(error: &Payload, scope: &Scope<'_>) -> TokenStream {
+    let error_enum = error_type(scope);
+    let variant = scope.ident(&error.name);
+    let ty = scope.error_type(error);
+    let fields: Vec<_> = error.fields.iter().map(|field| scope.ident(&field.name)).collect();
+    quote!(#error_enum::#variant(#ty { #(#fields: event.#fields),* }))
+}
+
 /// Calls the private method of a typed machine with the variable `input`, and matches on its outcome.
 ///
 /// In each arm, the machine is in the variable `next`. `accept` also has `event`, and `reject` is given the error.
@@ -132,16 +141,18 @@ pub(crate) fn expand_call(
     command: &CommandInState<'_>,
     machine: &TokenStream,
     accept: &dyn Fn(&Outcome) -> TokenStream,
-    reject: &dyn Fn(TokenStream) -> TokenStream,
+    reject: &dyn Fn(&Outcome, TokenStream) -> TokenStream,
     scope: &Scope<'_>,
 ) -> TokenStream {
     let declared = command.command;
     let arms = command.outcomes.iter().map(|(outcome, _)| {
         let pattern = expand_pattern(command, outcome, scope);
         let body = if outcome.is_rejection() {
-            reject(expand_error(declared, outcome, &quote!(error), scope))
+            reject(outcome, expand_error(declared, outcome, &quote!(error), scope))
+        } else if let Some(error) = scope.failure(outcome) {
+            reject(outcome, expand_failure(error, scope))
         } else if command.is_early(outcome) {
-            reject(expand_refusal(declared, scope))
+            reject(outcome, expand_refusal(declared, scope))
         } else {
             accept(outcome)
         };

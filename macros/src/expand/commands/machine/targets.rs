@@ -24,7 +24,7 @@ fn target(entity: &Entity, outcome: &Outcome) -> Option<StateId> {
 
 /// True if a sealed machine may stay or move. Each state then needs a method of its own.
 pub(crate) fn target_depends_on_source(command: &CommandInState<'_>, scope: &Scope<'_>) -> bool {
-    let may = |moves: bool| command.transitions().iter().any(|outcome| outcome.taken_move().is_some() == moves);
+    let may = |moves: bool| command.successes(scope).iter().any(|outcome| outcome.taken_move().is_some() == moves);
     scope.is_sealed() && may(true) && may(false)
 }
 
@@ -32,7 +32,7 @@ impl<'a> NextState<'a> {
     pub(super) fn new(command: &CommandInState<'a>, scope: &Scope<'_>) -> Self {
         let entity = command.entity;
         let source = if target_depends_on_source(command, scope) { command.state } else { None };
-        let targets: BTreeSet<_> = command.transitions().iter().map(|it| target(entity, it).or(source)).collect();
+        let targets: BTreeSet<_> = command.successes(scope).iter().map(|it| target(entity, it).or(source)).collect();
         Self { entity, source, targets: Vec::from_iter(targets) }
     }
 

@@ -4,7 +4,7 @@ mod paths;
 
 use super::arithmetic::is_computed;
 use super::{EvalError, Input, Row, Value, World};
-use crate::ir::{Command, EntityId, Expr, Literal, Path, Rows, System, Time, ValueExpr};
+use crate::ir::{Command, EntityId, Expr, IntRange, Literal, Path, Rows, System, Time, ValueExpr};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
@@ -23,7 +23,8 @@ pub struct Scope<'a> {
     gone: bool,
     now: Option<i64>,
     bound: Vec<(EntityId, &'a Row)>,
-    elements: Vec<&'a Value>,
+    /// The bound elements of lists, each with its index.
+    elements: Vec<(usize, &'a Value)>,
 }
 
 impl<'a> Scope<'a> {
@@ -124,15 +125,15 @@ impl<'a> Scope<'a> {
     }
 
     /// Puts another element in the place of the innermost one.
-    pub(super) fn replace_element(&mut self, element: &'a Value) {
+    pub(super) fn replace_element(&mut self, index: usize, element: &'a Value) {
         self.elements.pop();
-        self.elements.push(element);
+        self.elements.push((index, element));
     }
 
-    /// Binds another element of a list.
+    /// Binds the element at an index of a list.
     #[must_use]
-    pub fn with_element(mut self, element: &'a Value) -> Self {
-        self.elements.push(element);
+    pub fn with_element(mut self, index: usize, element: &'a Value) -> Self {
+        self.elements.push((index, element));
         self
     }
 
@@ -180,6 +181,7 @@ impl<'a> Scope<'a> {
             | Expr::Arithmetic(..)
             | Expr::Convert(..)
             | Expr::Time(_)
+            | Expr::Position(_)
             | Expr::Record(..) => Err(EvalError::new("a condition is neither true nor false")),
         }
     }
@@ -187,26 +189,28 @@ impl<'a> Scope<'a> {
     /// Evaluates an integer operand: a count, a sum or a value.
     ///
     /// # Errors
-    /// Returns an error if the operand is absent or not an integer.
+    /// Returns an error if the operand is absent or no `Int`.
     pub fn number(&self, operand: &Expr) -> Result<i64, EvalError> {
         match *self.operand(operand)? {
-            Value::Int(number) => Ok(number),
+            Value::Int(number) if let Ok(number) = i64::try_from(number) => Ok(number),
             _ => Err(EvalError::new("a number is none")),
         }
     }
 
-    /// Does the same as [`Scope::number`], also for `now` and a `Timestamp`.
-    pub(super) fn millis(&self, operand: &Expr) -> Result<i64, EvalError> {
+    /// Evaluates an integer operand of any type, `now` or a `Timestamp`.
+    pub(super) fn millis(&self, operand: &Expr) -> Result<i128, EvalError> {
         match operand {
             _ if let Some(number) = self.plain_number(operand) => Ok(number),
-            Expr::Time(Time::Now) => self.now.ok_or_else(|| EvalError::new("`now` is read, and no instant is given")),
-            _ => self.operand(operand)?.millis().ok_or_else(|| EvalError::new("a number is none")),
+            Expr::Time(Time::Now) => {
+                self.now.map(i128::from).ok_or_else(|| EvalError::new("`now` is read, and no instant is given"))
+            }
+            _ => self.operand(operand)?.number().ok_or_else(|| EvalError::new("a number is none")),
         }
     }
 
     /// A shortcut for the usual operands, which need no temporary value: constant and stored integers.
     #[inline]
-    fn plain_number(&self, operand: &Expr) -> Option<i64> {
+    fn plain_number(&self, operand: &Expr) -> Option<i128> {
         match operand {
             Expr::Literal(literal) if let Literal::Int(number) = literal.base() => Some(*number),
             Expr::Path(path) if let Some(Value::Int(number)) = self.stored(path) => Some(*number),
@@ -227,6 +231,8 @@ impl<'a> Scope<'a> {
             }
             ValueExpr::Number(condition) if condition.is_condition() => Some(Value::Bool(self.holds(condition)?)),
             ValueExpr::Number(number) => Some(self.stored_number(number)?),
+            ValueExpr::If(choice) => self.source(choice.branch(self.holds(choice.condition())?))?,
+            ValueExpr::Retained(retained) => Some(self.retained(retained.kept())?),
             ValueExpr::Absent => None,
             ValueExpr::List(list, edits) => {
                 let present = |part| self.source(part)?.ok_or_else(|| EvalError::new("a part of a list is absent"));
@@ -290,7 +296,7 @@ impl<'a> Scope<'a> {
         Ok(is_unique)
     }
 
-    fn count(&self, rows: &Rows) -> Result<i64, EvalError> {
+    fn count(&self, rows: &Rows) -> Result<i128, EvalError> {
         let mut count = 0;
         self.for_each_row(rows.entity, &rows.condition, |_, _| {
             count += 1;
@@ -300,16 +306,16 @@ impl<'a> Scope<'a> {
     }
 
     /// Adds up integers with 128 bits. A result beyond 64 bits becomes the nearest 64-bit integer.
-    fn sum(&self, path: &Path, rows: &Rows) -> Result<i64, EvalError> {
+    fn sum(&self, path: &Path, rows: &Rows) -> Result<i128, EvalError> {
         let mut sum: i128 = 0;
         self.for_each_row(rows.entity, &rows.condition, |inner, _| {
             let Value::Int(value) = *inner.present(path)? else {
                 return Err(EvalError::new("a sum of what are no numbers"));
             };
-            sum += i128::from(value);
+            sum += value;
             Ok(())
         })?;
-        Ok(i64::try_from(sum).unwrap_or(if sum < 0 { i64::MIN } else { i64::MAX }))
+        Ok(IntRange::INT.nearest(sum))
     }
 
     /// Evaluates an operand, which must be present.
@@ -322,6 +328,10 @@ impl<'a> Scope<'a> {
                 let value = |field: &Expr| self.operand(field).map(Cow::into_owned);
                 let fields = fields.iter().map(|field| field.as_ref().map(value).transpose());
                 Ok(Cow::Owned(Value::Record(fields.collect::<Result<_, _>>()?)))
+            }
+            Expr::Position(depth) => {
+                let (index, _) = self.elements.get(*depth).ok_or_else(|| EvalError::new("no element is bound"))?;
+                Ok(Cow::Owned(Value::Int(*index as i128)))
             }
             Expr::Count(rows) => Ok(Cow::Owned(Value::Int(self.count(rows)?))),
             Expr::Sum(path, rows) => Ok(Cow::Owned(Value::Int(self.sum(path, rows)?))),

@@ -33,7 +33,7 @@ impl<'a> Scope<'a> {
     pub fn find(&self, path: &Path) -> Result<Option<Cow<'a, Value>>, EvalError> {
         let mut value = match (&path.root, path.steps.first()) {
             (Root::Input, Some(Step::Input(index))) => self.input()?.0[*index].as_ref().map(Cow::Borrowed),
-            (Root::Element(depth), _) => self.elements.get(*depth).copied().map(Cow::Borrowed),
+            (Root::Element(depth), _) => self.elements.get(*depth).map(|(_, element)| Cow::Borrowed(*element)),
             (Root::Key(_, key), _) => self.key(key)?.map(Cow::Owned),
             (root, Some(Step::Slot(slot))) => self.existing_row(root)?.slot(*slot),
             _ => return Err(EvalError::new("a path that leads nowhere")),

@@ -8,6 +8,7 @@ use super::any_json::AnyJsonSeed;
 use super::column::ObjectShape;
 use super::error::{JsonPath, WireError};
 use super::object::ObjectSeed;
+use super::variant::VariantSeed;
 use super::wire_type::WireType;
 use crate::ir::{Lengths, System, Type};
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
@@ -112,10 +113,10 @@ impl<'de> Visitor<'de> for ValueSeed<'_> {
 
     fn visit_i64<E: Error>(self, value: i64) -> Result<Value, E> {
         match self.wire_type {
-            WireType::Int(Some(range)) if !range.contains(value) => {
+            WireType::Int(Some(range)) if !range.contains(value.into()) => {
                 Err(self.reader.wrong(format!("an integer in {}..={} is expected", range.low, range.high)))
             }
-            WireType::Int(_) => Ok(Value::Int(value)),
+            WireType::Int(_) => Ok(Value::Int(value.into())),
             _ => Err(self.refused()),
         }
     }
@@ -123,6 +124,9 @@ impl<'de> Visitor<'de> for ValueSeed<'_> {
     fn visit_u64<E: Error>(self, value: u64) -> Result<Value, E> {
         match i64::try_from(value) {
             Ok(value) => self.visit_i64(value),
+            Err(_) if matches!(self.wire_type, WireType::Int(Some(range)) if range.contains(value.into())) => {
+                Ok(Value::Int(value.into()))
+            }
             Err(_) => self.visit_f64(f64::INFINITY),
         }
     }
@@ -143,6 +147,7 @@ impl<'de> Visitor<'de> for ValueSeed<'_> {
             WireType::Instant if is_rfc3339(text) => {
                 instant(text).map(Value::Timestamp).ok_or_else(|| self.reader.wrong("no such instant"))
             }
+            WireType::Data(ty) => VariantSeed { reader: self.reader, ty }.without_data(text),
             wire_type => wire_type.position(text).map(Value::Variant).ok_or_else(|| self.refused()),
         }
     }
@@ -152,7 +157,9 @@ impl<'de> Visitor<'de> for ValueSeed<'_> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
-        let (WireType::List(ty) | WireType::Set(ty)) = self.wire_type else { return Err(self.refused()) };
+        let (WireType::List(ty) | WireType::Set(ty) | WireType::Array(ty, _)) = self.wire_type else {
+            return Err(self.refused());
+        };
         let mut values = Vec::new();
         loop {
             let path = JsonPath::Item(self.reader.path, values.len());
@@ -160,6 +167,13 @@ impl<'de> Visitor<'de> for ValueSeed<'_> {
                 Some(value) => values.push(value),
                 None => break,
             }
+        }
+        if let WireType::Array(_, length) = self.wire_type {
+            return if values.len() == length {
+                Ok(Value::Record(values.into_iter().map(Some).collect()))
+            } else {
+                Err(self.refused())
+            };
         }
         if matches!(self.wire_type, WireType::Set(_)) {
             values.sort();
@@ -171,6 +185,9 @@ impl<'de> Visitor<'de> for ValueSeed<'_> {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Value, A::Error> {
+        if let WireType::Data(ty) = self.wire_type {
+            return VariantSeed { reader: self.reader, ty }.with_data(map);
+        }
         let WireType::Record(fields) = self.wire_type else { return Err(self.refused()) };
         let object = ObjectSeed { reader: self.reader, columns: ObjectShape::Fields(fields) };
         Ok(Value::Record(object.visit_map(map)?.into()))

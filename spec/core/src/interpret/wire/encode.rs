@@ -2,6 +2,7 @@
 
 use super::super::Value;
 use super::column::{ObjectShape, encode_object};
+use super::variant::encode_variant;
 use crate::ir::{System, Type, TypeId, TypeKind};
 use serde_json::Value as Json;
 
@@ -11,10 +12,16 @@ use serde_json::Value as Json;
 /// Panics if the value does not belong to the type.
 pub(super) fn encode_value(system: &System, ty: &Type, value: &Value) -> Json {
     match (ty, value) {
+        (_, Value::Record(items)) if let Some((item, _)) = system.array(ty) => {
+            items.iter().flatten().map(|value| encode_value(system, item, value)).collect()
+        }
+        (_, Value::Record(values)) if let Some(variants) = system.variants(ty) => {
+            encode_variant(system, &variants, values)
+        }
         (Type::Named(id), value) => encode_named(system, *id, value),
         (Type::Ref(entity), value) => encode_value(system, system.identity(*entity), value),
         (Type::Bool, Value::Bool(value)) => Json::Bool(*value),
-        (Type::Int, Value::Int(value)) => (*value).into(),
+        (Type::Int, Value::Int(value)) => serde_json::Number::from_i128(*value).into(),
         (Type::String, Value::Text(text)) => Json::String(text.as_ref().to_owned()),
         (Type::Timestamp, Value::Timestamp(instant)) => Json::String(instant.to_string()),
         (Type::Json, Value::Json(text)) => any(text),

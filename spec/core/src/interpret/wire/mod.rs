@@ -13,6 +13,7 @@ mod message;
 mod object;
 mod reply;
 mod row_events;
+mod variant;
 mod wire_type;
 
 pub use error::WireError;

@@ -121,7 +121,7 @@ pub(super) struct SingleKeySeed<'a> {
     pub(super) named: NamedItems<'a>,
 }
 
-const ONE_KEY: &str = "an object with exactly one key is expected";
+pub(super) const ONE_KEY: &str = "an object with exactly one key is expected";
 
 impl<'de> DeserializeSeed<'de> for SingleKeySeed<'_> {
     type Value = (usize, Vec<Option<Value>>);

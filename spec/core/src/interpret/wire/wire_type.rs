@@ -13,6 +13,9 @@ pub(super) enum WireType<'a> {
     Variant(&'a [(Name, String)]),
     State(&'a [State]),
     Record(&'a [Field]),
+    Array(&'a Type, usize),
+    /// An enum with data.
+    Data(&'a Type),
     List(&'a Type),
     Set(&'a Type),
 }
@@ -28,6 +31,8 @@ impl<'a> WireType<'a> {
             Type::List(item) => Self::List(item),
             Type::Set(item) => Self::Set(item),
             Type::Ref(entity) => Self::new(system, system.identity(*entity)),
+            Type::Named(_) if let Some((item, length)) = system.array(ty) => Self::Array(item, length),
+            Type::Named(_) if system.is_composite(ty) => Self::Data(ty),
             Type::Named(id) => match &system.type_def(*id).kind {
                 TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => Self::Int(Some(*range)),
                 TypeKind::Newtype(Type::String, Limit::None | Limit::Length(_)) => Self::Text(system.text_length(ty)),
@@ -50,6 +55,8 @@ impl<'a> WireType<'a> {
             Self::Variant(variants) => one_of(variants.iter().map(|(name, _)| name.as_str())),
             Self::State(states) => one_of(states.iter().map(|state| state.wire.as_str())),
             Self::Record(_) => "an object is expected".to_owned(),
+            Self::Array(_, length) => format!("a list of {length} elements is expected"),
+            Self::Data(_) => "the name of a variant, or an object with it as its only key, is expected".to_owned(),
             Self::List(_) | Self::Set(_) => "a list is expected".to_owned(),
         }
     }

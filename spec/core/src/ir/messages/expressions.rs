@@ -44,7 +44,7 @@ pub(super) fn constant(value: bool) -> Expr {
 }
 
 pub(super) fn number(value: usize) -> Expr {
-    Expr::Literal(Literal::Int(i64::try_from(value).unwrap_or(i64::MAX)))
+    Expr::Literal(Literal::Int(value as i128))
 }
 
 /// The condition that two values, which must be present, are equal.
@@ -86,8 +86,9 @@ pub(super) fn equals(stored: Path, value: &ValueExpr) -> Expr {
     let is_equal = |left, right| compare(Comparison::Eq, left, right);
 
     match value {
+        ValueExpr::If(choice) => choice.for_chosen(|value| equals(stored.clone(), value)),
         ValueExpr::Absent => Expr::Is(stored, false),
-        ValueExpr::List(..) | ValueExpr::Literal(Literal::List(_)) => Expr::NEVER,
+        ValueExpr::Retained(_) | ValueExpr::List(..) | ValueExpr::Literal(Literal::List(_)) => Expr::NEVER,
         ValueExpr::Literal(literal) => all([is_present, is_equal(Expr::Path(stored), Expr::Literal(literal.clone()))]),
         ValueExpr::Number(condition) if condition.is_condition() => {
             let sides = [Expr::Path(stored), (**condition).clone()];

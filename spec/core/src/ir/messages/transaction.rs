@@ -160,7 +160,7 @@ fn writes(change: Change<'_>, column: Option<Slot>) -> bool {
 
 /// The assignment by which a command notes in the slot that it has accepted last.
 pub(super) fn mark(delivery: Delivery<'_>) -> Option<(usize, ValueExpr)> {
-    let own = i64::try_from(position(delivery)?).ok()?;
+    let own = position(delivery)? as i128;
     Some((delivery.mailbox.last_accepted?, ValueExpr::Literal(Literal::Int(own))))
 }
 

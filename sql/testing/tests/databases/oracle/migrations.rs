@@ -58,7 +58,7 @@ async fn migrated_rows_are_as_the_verdicts_say_on_postgres() {
 
 /// The kinds of declarations, which take turns. Each has all other constructs by chance.
 fn generators() -> [Generator; 4] {
-    let all = Generator::all()
+    let all = super::storable()
         .without(Construct::Outside, "no other system answers here")
         .without(Construct::TimerDelays, "a migration assumes no delay")
         .without(Construct::MessageDelays, "a migration assumes no delay")

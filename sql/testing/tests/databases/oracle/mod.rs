@@ -85,10 +85,15 @@ fn declarations() -> usize {
     scaled(16)
 }
 
+/// The declarations that have SQL tables.
+fn storable() -> Generator {
+    Generator::all().without(Construct::Composites, "SQL selects no rows by a part of one")
+}
+
 /// The kinds of declarations, which take turns. Each has other constructs by chance.
 fn generators() -> [Generator; 8] {
     let reason = "with time, the checker explores nothing";
-    let timed = Generator::all().without(Construct::Reads, reason).without(Construct::CommandsInFlight, reason);
+    let timed = storable().without(Construct::Reads, reason).without(Construct::CommandsInFlight, reason);
     [
         timed.clone().with(Construct::Outside).with(Construct::RejectedMessages),
         timed.clone().with(Construct::SeveralMessages).with(Construct::RejectedMessages),
@@ -97,7 +102,7 @@ fn generators() -> [Generator; 8] {
         timed.clone().with(Construct::MessageDelays).with(Construct::Timers),
         timed.clone().with(Construct::SearchesByTime),
         timed.with(Construct::PastDates),
-        Generator::all(),
+        storable(),
     ]
 }
 

@@ -10,7 +10,7 @@ use selvedge_engine::Options;
 use selvedge_report::report::Extent;
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::ir::{Rule, RuleKind};
-use selvedge_tests::generator::{Construct, Drawn, Generator};
+use selvedge_tests::generator::{Construct, Drawn};
 use selvedge_tests::{first_seed, need, scaled};
 use std::sync::Arc;
 
@@ -22,8 +22,8 @@ async fn no_proved_rule_breaks_in_a_bound_or_on_the_database() {
     let [outside, others @ ..] = generators();
     let own = [
         outside.with(Construct::Tenants).with(Construct::Timers),
-        Generator::all().with(Construct::Reads).with(Construct::CommandsInFlight),
-        Generator::all().with(Construct::Lists).with(Construct::Messages),
+        super::storable().with(Construct::Reads).with(Construct::CommandsInFlight),
+        super::storable().with(Construct::Lists).with(Construct::Messages),
     ];
     let first_seeds = (first_seed()..).step_by(1_000_000);
     let mut kinds: Vec<_> =

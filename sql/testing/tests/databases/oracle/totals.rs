@@ -47,7 +47,7 @@ impl Known {
             Some((Expr::Quantified { all, .. }, found)) => {
                 build::all([Expr::Literal(Literal::Bool(*all == (*found == 0)))])
             }
-            Some((_, number)) => Expr::Literal(Literal::Int(*number)),
+            Some((_, number)) => Expr::Literal(Literal::Int((*number).into())),
             None => {
                 expr.map_children(|child, role| if role.bound.is_some() { child.clone() } else { self.replaced(child) })
             }
@@ -59,6 +59,19 @@ impl Known {
             ValueExpr::Number(number) => **number = self.replaced(number),
             ValueExpr::Record(_, fields) => fields.iter_mut().for_each(|field| self.replace_in(field)),
             ValueExpr::List(_, edits) => edits.iter_mut().for_each(|(_, element)| self.replace_in(element)),
+            ValueExpr::If(choice) => {
+                let mut branches = choice.branches().map(ValueExpr::clone);
+                for branch in &mut branches {
+                    self.replace_in(branch);
+                }
+                let [then, otherwise] = branches;
+                *value = ValueExpr::choice(self.replaced(choice.condition()), then, otherwise);
+            }
+            ValueExpr::Retained(retained) => {
+                let mut kept = retained.kept().clone();
+                kept.condition = self.replaced(&kept.condition);
+                *value = ValueExpr::retained(kept);
+            }
             ValueExpr::Literal(_) | ValueExpr::Path(_) | ValueExpr::Absent => {}
         }
     }

@@ -40,6 +40,8 @@ impl Affine {
     /// Returns `None` unless a number is a variable, or a constant that fits.
     pub(super) fn of(number: &Number) -> Option<Self> {
         match number {
+            // A polyhedron has 64 bits with a sign, so a `u64` ends where they do.
+            Number::Constant(value) if *value == u64::MAX.into() => Some(Self::constant(i64::MAX)),
             Number::Constant(value) => (*value).try_into().ok().map(Self::constant),
             Number::Variable(index) => Some(Self::variable(*index)),
             Number::Computed(..) | Number::Choice(..) => None,

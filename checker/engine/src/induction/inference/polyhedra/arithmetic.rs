@@ -9,6 +9,7 @@
 use super::affine::Affine;
 use super::polyhedron::Polyhedron;
 use selvedge_spec::ir::Arithmetic;
+use selvedge_spec::ir::BitOperation;
 
 /// The maximum number of values of a factor or a divisor that get a case each.
 const MAX_FACTORS: i64 = 16;
@@ -49,6 +50,7 @@ pub(super) fn results<'w>(
         Arithmetic::Add | Arithmetic::Sub => None,
         Arithmetic::Min => Some(choice(whole, &left.minus(right)?, left, right)),
         Arithmetic::Max => Some(choice(whole, &right.minus(left)?, left, right)),
+        Arithmetic::Bits(operation, _) => Some(vec![bits(whole, operation, left, right)?]),
         Arithmetic::Mul => product(whole, left, right),
         Arithmetic::Div | Arithmetic::Rem => {
             let Some(divisors) = single_values(whole, right) else {
@@ -151,6 +153,18 @@ fn division_by_constant<'w>(
         }
     }
     Some(cases)
+}
+
+/// Returns a new variable for the result of an operation on bits, whose operands are not negative.
+fn bits<'w>(whole: &Polyhedron<'w>, operation: BitOperation, left: &Affine, right: &Affine) -> Option<Case<'w>> {
+    let (mut case, result) = any_value(whole);
+    case.keep_at_least(&result, 0);
+    let excesses = match operation {
+        BitOperation::And => vec![result.minus(left)?, result.minus(right)?],
+        BitOperation::Or | BitOperation::Xor => vec![result.minus(left)?.minus(right)?],
+    };
+    excesses.iter().for_each(|excess| case.keep_at_most(excess, 0));
+    Some((case, result))
 }
 
 /// Returns a new variable for the quotient or the remainder, for a divisor with many values.

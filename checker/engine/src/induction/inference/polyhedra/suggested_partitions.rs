@@ -103,7 +103,12 @@ fn own_factor(variable: usize, value: &Number) -> Option<i64> {
     let is_applied = match operation {
         Arithmetic::Mul => value.variables().contains(&variable),
         Arithmetic::Div => operands[0] == Number::Variable(variable),
-        Arithmetic::Add | Arithmetic::Sub | Arithmetic::Rem | Arithmetic::Min | Arithmetic::Max => false,
+        Arithmetic::Add
+        | Arithmetic::Sub
+        | Arithmetic::Rem
+        | Arithmetic::Min
+        | Arithmetic::Max
+        | Arithmetic::Bits(..) => false,
     };
     if is_applied {
         let constant = i64::try_from(operands.iter().find_map(Number::as_constant)?).ok()?;

@@ -26,6 +26,7 @@ use super::shapes::ValueShape;
 use super::sorts::Sorts;
 use selvedge_spec::flow::{Flow, FlowScope, FlowVisitor, FlowWalk, Holder, Place};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::Elements;
 use selvedge_spec::ir::{
     CommandId, Comparison, Expr, Field, ListEdit, ListQuery, Query, Rule, RuleBody, Slot, Step, System, View,
 };
@@ -235,7 +236,7 @@ impl FlowVisitor for ItemUses<'_, '_> {
             }
             Flow::Elements { expr, elements } => {
                 let list = scope.place(&elements.list);
-                if !commutes_with_query(&self.shape(&list), &elements.query) {
+                if !commutes_with_query(&self.shape(&list), elements) {
                     self.fix(&list, &|| quotes.expr(expr, scope));
                 }
             }
@@ -262,8 +263,9 @@ fn commutes_with_edit(list: &ValueShape, edit: ListEdit) -> bool {
 
 /// Returns true if a query has the same result after a renaming, provided that its condition and its summand do. The
 /// first element of a set is its smallest, and texts differ in their lengths.
-fn commutes_with_query(list: &ValueShape, query: &ListQuery) -> bool {
-    match query {
+fn commutes_with_query(list: &ValueShape, elements: &Elements) -> bool {
+    match elements.query {
+        _ if elements.condition.reads_position() => matches!(list, ValueShape::List(_)),
         ListQuery::All | ListQuery::Some | ListQuery::Count | ListQuery::Sum(_) => {
             matches!(list, ValueShape::List(_) | ValueShape::Set(_))
         }

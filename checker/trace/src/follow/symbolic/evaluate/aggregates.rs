@@ -163,7 +163,7 @@ impl<'a> TermEvaluator<'a> {
     }
 
     /// The least value that the type of a summand allows, if it has a range.
-    fn least(&self, entity: EntityId, path: &Path) -> Option<i64> {
+    fn least(&self, entity: EntityId, path: &Path) -> Option<i128> {
         let entity = match &path.root {
             // This is the row over which the sum ranges.
             Root::Bound(depth) if *depth == self.depth() => entity,

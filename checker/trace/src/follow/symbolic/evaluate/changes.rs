@@ -88,6 +88,10 @@ impl<'a> TermEvaluator<'a> {
             (ValueExpr::Record(_, sources), Some(Value::Record(fields))) => Term::all(
                 sources.iter().zip(fields.iter()).map(|(source, field)| self.when_gives(source, field.as_ref())),
             ),
+            (ValueExpr::If(choice), _) => {
+                let [then, otherwise] = choice.branches().map(|branch| self.when_gives(branch, value));
+                self.holds(choice.condition()).choose(then, otherwise)
+            }
             // One edit can be solved for an unknown element: `[1]` becomes `[1, 5]` only if 5 was appended.
             (ValueExpr::List(list, edits), Some(result)) if edits.len() == 1 => {
                 let (edit, element) = &edits[0];
@@ -118,7 +122,11 @@ impl<'a> TermEvaluator<'a> {
                 self.holds(condition).choose(Term::Bool(true), Term::Bool(false))
             }
             ValueExpr::Number(number) => self.term(number),
+            ValueExpr::Retained(retained) => self.retained(retained.kept()),
             ValueExpr::List(list, edits) => self.edited(list, edits),
+            ValueExpr::If(choice) => {
+                self.holds(choice.condition()).choose(self.value_of(&choice.then), self.value_of(&choice.otherwise))
+            }
             ValueExpr::Absent => Term::Absent,
         }
     }

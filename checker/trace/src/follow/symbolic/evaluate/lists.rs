@@ -2,6 +2,7 @@
 
 use super::{Term, TermEvaluator};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::Arithmetic;
 use selvedge_spec::ir::{Elements, ListEdit, ListQuery, ValueExpr};
 
 impl TermEvaluator<'_> {
@@ -16,7 +17,7 @@ impl TermEvaluator<'_> {
         }
 
         let Some(items) = list.value().and_then(|list| list.elements()) else { return Term::Unknown };
-        let results = items.iter().map(|item| {
+        let results = (0..).zip(items.iter()).map(|item| {
             let inner = TermEvaluator { elements: &[self.elements, &[item]].concat(), ..*self };
             let holds = inner.holds(&over.condition);
             if holds == Term::Unknown || !over.is_number() {
@@ -29,8 +30,25 @@ impl TermEvaluator<'_> {
             ListQuery::All => Term::all(results),
             ListQuery::Some => Term::any(results),
             ListQuery::First => Term::any(results.take(1)),
+            ListQuery::Sum(_) if over.is_item() => {
+                results.fold(Term::Int(0), |sum, it| Term::compute(Arithmetic::Add, sum, it))
+            }
             ListQuery::Count | ListQuery::Sum(_) => Term::sum(results),
         }
+    }
+
+    /// Returns the elements that satisfy a condition. The result is unknown unless that is decided for each of them.
+    pub(super) fn retained(&self, kept: &Elements) -> Term {
+        let Some(items) = self.path(&kept.list).value().and_then(|list| list.elements()) else { return Term::Unknown };
+        let mut retained = Vec::new();
+        for (index, item) in (0..).zip(items.iter()) {
+            let inner = TermEvaluator { elements: &[self.elements, &[(index, item)]].concat(), ..*self };
+            let Term::Bool(is_kept) = inner.holds(&kept.condition) else { return Term::Unknown };
+            if is_kept {
+                retained.push(item.clone());
+            }
+        }
+        Term::Constant(Value::List(retained.into()))
     }
 
     /// Applies edits to a list. The result is unknown unless the list and all elements are constants.
