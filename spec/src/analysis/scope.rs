@@ -48,7 +48,7 @@ pub(super) struct GlobalScope<'a> {
     references: RefCell<References>,
     /// The functions that have been checked.
     functions: RefCell<NameMap<Option<Rc<FunctionDecl>>>>,
-    /// What the current expression has spent on its cases.
+    /// The work that the current expression has spent on its cases.
     pub(super) expansion: Cell<Expansion>,
     /// True while nothing is reported.
     is_quiet: Cell<bool>,

@@ -1,4 +1,4 @@
-//! What can follow a value: `.field`, `[index]`, `.method(...)` and `as u32`.
+//! The suffixes of a value: `.field`, `[index]`, `.method(...)` and `as u32`.
 
 mod lists;
 mod numbers;

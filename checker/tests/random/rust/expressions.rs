@@ -47,7 +47,7 @@ impl Integer {
     }
 }
 
-/// How tightly an expression binds. An operand that binds less tightly than its place demands gets parentheses.
+/// The precedence of an expression. An operand that binds less tightly than its place demands gets parentheses.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Level {
     Block,

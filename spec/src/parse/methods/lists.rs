@@ -82,7 +82,7 @@ struct Iteration {
     list: Operand,
     element: Variable,
     position: Variable,
-    /// What it yields for the element.
+    /// The value that it yields for the element.
     item: Operand,
     filters: Vec<ConditionDecl>,
 }

@@ -1,4 +1,4 @@
-//! What looks like Rust: conditional values, patterns, functions, bits, arrays, enums with data, and the order of lists.
+//! The forms of Rust: conditional values, patterns, functions, bits, arrays, enums with data, and the order of lists.
 
 use crate::generator::Construct;
 use crate::generator::draft::Draft;
