@@ -54,11 +54,12 @@ fn a_constant_has_the_width_of_its_type_and_bytes_have_their_order() {
         ("u32::from(!TOP)", u32::from(!0xf3_u8)),
         ("(b'a' << 4) as u32", u32::from(b'a' << 4)),
         ("TOP.wrapping_add(20) as u32", u32::from(0xf3_u8.wrapping_add(20))),
+        ("self.spare.unwrap_or(0).wrapping_sub(1) as u32", u32::from(0_u8.wrapping_sub(1))),
         ("u32::from_be_bytes([0, TOP, 2, self.byte])", u32::from_be_bytes([0, 0xf3, 2, 7])),
         ("i16::from_le_bytes([self.byte, TOP]) as u32", i32::from(i16::from_le_bytes([7, 0xf3])).cast_unsigned()),
     ] {
         let text = format!(
-            "const TOP: u8 = 0xf3; machine M {{ byte: u8 = 7; n: u32 = 0; states initial A, final B;
+            "const TOP: u8 = 0xf3; machine M {{ byte: u8 = 7; spare: Option<u8> = None; n: u32 = 0; states initial A, final B;
             go: A -> B => set {{ n = {value} }}; always differs: self in B implies self.n != {expected}; }}"
         );
         assert_verdict(&text, Violated);
@@ -74,6 +75,19 @@ fn a_rule_must_hold_with_both_widths_of_usize() {
         always grows: step of M by put: before.n > 0 implies after.n > 0; }",
     );
     assert!(shown(&report).contains("where a `usize` has 32 bits"), "{}", shown(&report));
+}
+
+#[test]
+fn the_width_of_usize_also_decides_which_other_rows_change() {
+    need!(Z3);
+    assert_told_apart(
+        "context c { entity E { key id: i64; n: usize; is_hit: bool; states initial final A; }
+        command Make(id: i64, n: u32) on E[id] {
+            made when absent => create, set { n = input.n as usize, is_hit = false }; kept otherwise => keep; }
+        command Hit(id: i64) on E[id] { kept when absent => keep;
+            hit otherwise => also each e in E: e.id != input.id && e.n «>¦>=» usize::MAX { set { is_hit = true } }; }
+        always none_is_hit: all e in E: !e.is_hit; }",
+    );
 }
 
 #[test]

@@ -11,6 +11,7 @@ mod field_ranges;
 mod linear;
 #[cfg(feature = "tools")]
 mod list_length;
+mod lower_limit;
 mod relations;
 
 #[cfg(feature = "tools")]

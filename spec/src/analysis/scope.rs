@@ -382,6 +382,11 @@ impl<'a> GlobalScope<'a> {
         }
     }
 
+    /// Returns true for a text of which no code is generated, such as a lemma or the old version of a migration.
+    pub(super) fn is_only_checked(&self) -> bool {
+        self.sink.ignores_lints()
+    }
+
     /// Reports a lint unless an attribute of the item allows it.
     pub(super) fn lint(&self, attributes: &Attributes, problem: Diagnostic) {
         let code = problem.code;
@@ -403,11 +408,4 @@ impl<'a> GlobalScope<'a> {
 /// Returns true if a name has a combining accent.
 fn has_separate_accent(name: &str) -> bool {
     name.contains(|character| ('\u{300}'..='\u{36f}').contains(&character))
-}
-
-impl GlobalScope<'_> {
-    /// Returns true for a text of which no code is generated, such as a lemma or the old version of a migration.
-    pub(super) fn is_only_checked(&self) -> bool {
-        self.sink.ignores_lints()
-    }
 }

@@ -3,8 +3,7 @@
 use super::attributes::with_rust;
 use super::cursor::Cursor;
 use super::{
-    Parsed, bound, command, control, entity, literal, rule, rust_types, table, types, unknown_word, unsupported, view,
-    wire,
+    Parsed, bound, command, control, entity, rule, rust_types, table, types, unknown_word, unsupported, view, wire,
 };
 use crate::ast::{ActorDecl, Attributes, Context, FieldDecl, SuppliedDecl, TypeDeclKind};
 use crate::code::Code;
@@ -89,7 +88,7 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
 
     match meant.unwrap_or(&word) {
         "wire" => context.wire.extend(wire::wire(cursor)?),
-        "const" => context.constants.push(literal::const_(cursor, attributes)?),
+        "const" => context.constants.push(super::const_items::const_(cursor, attributes)?),
         "fn" => context.functions.extend(control::fn_(cursor, attributes)?),
         "actor" => context.actors.push(actor(cursor, attributes)?),
         "supplied" => context.supplied.push(supplied(cursor, attributes)?),

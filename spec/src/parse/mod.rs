@@ -27,9 +27,12 @@
 mod attributes;
 mod bindings;
 mod bound;
+mod calls;
 mod command;
 mod condition;
+mod const_items;
 mod constant_types;
+mod constructors;
 mod control;
 mod cursor;
 mod entity;

@@ -1,16 +1,12 @@
-//! Operands: paths, constants, numbers over rows, and arithmetic. The operators have the precedence of Rust.
+//! Operands: paths, constants and operators. The operators have the precedence of Rust.
 
-use super::cursor::{Cursor, without_raw};
-use super::literal::{constant, take_record_constant};
+use super::calls::{call, is_path_call, rust_duration};
+use super::constructors::{built, numbered, record_value, take_constructor};
+use super::cursor::Cursor;
+use super::literal::constant;
 use super::recovery::is_punct;
-use super::rust_calls;
-use super::{
-    Parsed, Parser, bindings, command, condition, constant_types, control, methods, pattern, unknown_word, unsupported,
-};
-use crate::ast::{
-    Aggregate, AggregateDecl, ArithmeticDecl, BitOperator, Calendar, CalendarDecl, CompoundForm, Constructor,
-    LiteralDecl, Operand, PathDecl, RecordDecl, ValueDecl, nth_field,
-};
+use super::{Parsed, Parser, bindings, command, condition, constant_types, control, methods, pattern, unsupported};
+use crate::ast::{ArithmeticDecl, BitOperator, CompoundForm, Constructor, LiteralDecl, Operand, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit};
 use crate::ir::{Arithmetic, BitOperation, Name, SpanId};
@@ -38,9 +34,6 @@ const SUMS: usize = 4;
 
 /// The most elements of an array.
 pub(super) const MAX_LENGTH: i128 = 256;
-
-const FUNCTIONS: [(&str, Arithmetic); 2] = [("min", Arithmetic::Min), ("max", Arithmetic::Max)];
-const CALENDAR: [(&str, Calendar); 2] = [("months", Calendar::Months), ("next", Calendar::Next)];
 
 #[derive(Clone, Copy)]
 enum Operator {
@@ -273,144 +266,9 @@ pub(super) fn arguments(mut inside: Cursor<'_>) -> Parsed<Vec<Operand>> {
     inside.split(',').into_iter().map(argument).collect()
 }
 
-fn numbered(parts: impl IntoIterator<Item = Operand>) -> Vec<(Name, Operand)> {
-    parts.into_iter().enumerate().map(|(index, part)| (nth_field(index, part.location()), part)).collect()
-}
-
-/// `Some`, `None` or a variant, if one is next. In a value, a variant counts only before its fields. In a pattern, every
-/// word that is no constant counts.
-pub(super) fn take_constructor(cursor: &mut Cursor<'_>, is_pattern: bool) -> Parsed<Option<Constructor>> {
-    let parser = cursor.parser();
-    let Some(first) = cursor.peek_any_word() else { return Ok(None) };
-    let qualified = cursor.peek_qualified().map(|(ty, variant)| format!("{ty}::{variant}"));
-    let name = qualified.as_ref().unwrap_or(&first);
-    let is_variant = parser.vocabulary.borrow().variants.contains(name);
-    let is_taken = parser.type_names.borrow().contains(name) || parser.constants.borrow().contains(name);
-    let has_fields = match cursor.rest().get(if qualified.is_some() { 4 } else { 1 }) {
-        Some(TokenTree::Group(group)) if group.delimiter() == Delimiter::Brace => {
-            is_pattern || !(cursor.is_before_block || cursor.ends_with_block)
-        }
-        next => next.is_some_and(is_parenthesized),
-    };
-
-    let built_in = match name.as_str() {
-        "Some" if has_fields => Some(Constructor::Some),
-        "None" => Some(Constructor::None),
-        _ => None,
-    };
-    if !is_variant && !is_taken && built_in.is_some() {
-        cursor.next();
-        return Ok(built_in);
-    }
-    let is_word = is_pattern && qualified.is_none() && !is_taken && first.starts_with(char::is_uppercase);
-    let counts = if is_pattern {
-        is_variant || is_word
-    } else {
-        has_fields && parser.vocabulary.borrow().variants_with_data.contains(name) && !is_taken
-    };
-    if counts { variant(cursor).map(|word| Some(Constructor::Variant(word))) } else { Ok(None) }
-}
-
-/// `(a, b)` or `{ a: 1, b }`, after a constructor
-fn built(cursor: &mut Cursor<'_>, constructor: Constructor, at: SpanId) -> Parsed<Operand> {
-    if matches!(constructor, Constructor::None) {
-        return Ok(Operand::none(at));
-    }
-    let fields = match cursor.take_group(Delimiter::Parenthesis) {
-        Some(group) if matches!(constructor, Constructor::Some) => {
-            numbered([in_parentheses(cursor, &group, control::expression)?])
-        }
-        Some(group) => numbered(arguments(Cursor::inside(cursor.parser(), &group))?),
-        None => {
-            let present = |(name, value): (Name, Option<Operand>)| {
-                let value = value.unwrap_or_else(|| Operand::none(name.at));
-                (name, value)
-            };
-            record_fields(cursor)?.into_iter().map(present).collect()
-        }
-    };
-    Ok(CompoundForm::Built(constructor, fields).at(at))
-}
-
-/// Returns true before `a::b(...)`.
-fn is_path_call(tokens: &[TokenTree]) -> bool {
-    match tokens {
-        [TokenTree::Ident(_), first, second, rest @ ..] if is_punct(first, ':') && is_punct(second, ':') => {
-            rest.get(1).is_some_and(is_parenthesized) || is_path_call(rest)
-        }
-        _ => false,
-    }
-}
-
-/// `Duration::from_secs(n)` or `Duration::from_millis(n)`, if one is next
-fn rust_duration(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Option<Operand>> {
-    let Some((ty, function)) = cursor.peek_qualified() else { return Ok(None) };
-    let millis = match (&*ty, &*function) {
-        ("Duration", "from_secs") => 1_000,
-        ("Duration", "from_millis") => 1,
-        _ => return Ok(None),
-    };
-    cursor.skip_qualified();
-    let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
-    let count = in_parentheses(cursor, &group, operand)?;
-    Ok(Some(arithmetic(Arithmetic::Mul, at, count, Operand::Literal(at, LiteralDecl::Duration(millis)))))
-}
-
-/// Returns true before `u32::from`, which means `u32`.
-fn is_from(cursor: &Cursor<'_>) -> bool {
-    cursor.peek_qualified().is_some_and(|(_, function)| function == "from")
-}
-
 /// Creates `len(list)`.
 pub(super) fn length(at: SpanId, list: PathDecl) -> Operand {
     Operand::Conversion(Name { text: "len".to_owned(), at }, Box::new(Operand::Path(list)))
-}
-
-/// `now()`, after its parentheses
-fn foreign_now(cursor: &Cursor<'_>, name: &Name) -> Operand {
-    let edits = vec![Edit::replace(name.at, cursor.last_location(), "now")];
-    cursor.parser().correct(name.at, "`now` is not a function", "now", edits);
-    Operand::Path(PathDecl::of(vec![Name { text: "now".to_owned(), at: name.at }]))
-}
-
-/// `PersonId { tenant, name = input.user }` or the name of such a constant, if one is next
-pub(super) fn record_value(cursor: &mut Cursor<'_>) -> Parsed<Option<Operand>> {
-    if !cursor.peek_record() {
-        return Ok(take_record_constant(cursor));
-    }
-    let name = cursor.name("a record")?;
-    Ok(Some(Operand::Record(Box::new(RecordDecl { name, fields: record_fields(cursor)?, selects_rows: false }))))
-}
-
-/// `{ tenant, name = input.user }`
-fn record_fields(cursor: &mut Cursor<'_>) -> Parsed<Vec<(Name, Option<Operand>)>> {
-    let body = cursor.group(Delimiter::Brace, "`{` and the fields")?;
-    let parser = cursor.parser();
-    let mut fields = Vec::new();
-    for mut piece in Cursor::inside(parser, &body).split_fields() {
-        unsupported::refuse_record_update(&piece)?;
-        fields.push(parser.nested(&mut piece, field_value)?);
-        piece.finish()?;
-    }
-    Ok(fields)
-}
-
-/// `name = input.user`, `name = none`, or `name` for `name = input.name`
-fn field_value(cursor: &mut Cursor<'_>) -> Parsed<(Name, Option<Operand>)> {
-    let field = cursor.name("a field")?;
-    if cursor.take_assignment().is_none() {
-        if let Some(named) = bindings::expand_operand(cursor.parser(), &field)? {
-            return Ok((field, Some(named)));
-        }
-        let names = vec![Name { text: "input".to_owned(), at: field.at }, field.clone()];
-        return Ok((field, Some(Operand::Path(PathDecl::of(names)))));
-    }
-    if cursor.take_word("none").is_some() {
-        return Ok((field, None));
-    }
-    let value = control::expression(cursor)?;
-    let is_none = matches!(value.form(), Some(CompoundForm::Value(ValueDecl::None(_))));
-    Ok((field, if is_none { None } else { Some(value) }))
 }
 
 /// Parses the whole text in brackets, one nesting level deeper.
@@ -425,76 +283,6 @@ pub(super) fn in_parentheses<T>(
     Ok(parsed)
 }
 
-/// `count(...)`, `sum(...)`, `unique(...)`, `min(a, b)`, `max(a, b)`, `months(a, n)`, `next(a, d)`, or a conversion
-/// such as `Money(a)`
-fn call(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Operand> {
-    if cursor.peek_any_word().is_some_and(|word| cursor.parser().functions.borrow().contains(without_raw(&word)))
-        && cursor.peek_qualified().is_none()
-    {
-        let name = cursor.name("a function")?;
-        let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
-        if cursor.parser().rust_calls.has_signature(&name) {
-            return rust_calls::call(cursor.parser(), &name, &group);
-        }
-        return Ok(CompoundForm::Call(name, arguments(Cursor::inside(cursor.parser(), &group))?).at(at));
-    }
-    for (word, function) in [("count", Aggregate::Count), ("sum", Aggregate::Sum), ("unique", Aggregate::Unique)] {
-        if cursor.take_word(word).is_some() {
-            return aggregate(cursor, function, at).map(|aggregate| Operand::Aggregate(Box::new(aggregate)));
-        }
-    }
-    let parser = cursor.parser();
-    let mut path = vec![cursor.any_name("a value")?];
-    while cursor.take_punct("::").is_some() {
-        path.push(cursor.any_name("a function")?);
-    }
-    let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
-    let words: Vec<_> = path.iter().map(Name::as_str).collect();
-    let name = match words[..] {
-        [_] | [_, "from"] => path[0].clone(),
-        [_, "try_from"] => {
-            let number = Operand::Conversion(
-                parser.number_type(path[0].clone()),
-                Box::new(in_parentheses(cursor, &group, operand)?),
-            );
-            return Ok(CompoundForm::IfItFits(number).at(at));
-        }
-        [_, order @ ("from_be_bytes" | "from_le_bytes")] => {
-            return in_parentheses(cursor, &group, |inside| {
-                methods::from_bytes(inside, &path[0], order == "from_be_bytes")
-            });
-        }
-        [.., "cmp", "min" | "max"] => path[path.len() - 1].clone(),
-        _ => return rust_calls::call(parser, &Name { text: words.join("::"), at }, &group),
-    };
-    if name.text.eq_ignore_ascii_case("now") && group.stream().is_empty() {
-        return Ok(foreign_now(cursor, &name));
-    }
-    let function = FUNCTIONS.iter().find(|(word, _)| *word == name.text);
-    in_parentheses(cursor, &group, |inside| {
-        let first = control::expression(inside)?;
-        // Before a single value, these words are declared types.
-        if let Some((_, function)) = CALENDAR.into_iter().find(|(word, _)| *word == name.text && inside.peek_comma()) {
-            let step = second_argument(inside)?;
-            return Ok(Operand::Calendar(Box::new(CalendarDecl { function, name, anchor: first, step })));
-        }
-        let Some((_, operator)) = function else {
-            if inside.peek_comma() {
-                let message = format!("`{name}` is not a function of two values");
-                if name.text == "clamp" {
-                    let help = "`clamp` is a method: write `x.clamp(low, high)`";
-                    return Err(Diagnostic::new(Code::Syntax, name.at, message).help(help).into());
-                }
-                return Err(
-                    unknown_word(&name.text, name.at, message, "functions", &["min", "max", "months", "next"]).into()
-                );
-            }
-            return Ok(Operand::Conversion(inside.parser().number_type(name), Box::new(first)));
-        };
-        Ok(arithmetic(*operator, at, first, second_argument(inside)?))
-    })
-}
-
 /// `, b`
 pub(super) fn second_argument(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
     cursor.punct(",")?;
@@ -503,40 +291,8 @@ pub(super) fn second_argument(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
     Ok(second)
 }
 
-fn is_parenthesized(token: &TokenTree) -> bool {
+pub(super) fn is_parenthesized(token: &TokenTree) -> bool {
     matches!(token, TokenTree::Group(group) if group.delimiter() == Delimiter::Parenthesis)
-}
-
-/// `(row in Entity: condition)` after `count`, `(row.field for row in Entity: condition)` after `sum` and `unique`
-fn aggregate(cursor: &mut Cursor<'_>, function: Aggregate, at: SpanId) -> Parsed<AggregateDecl> {
-    let group = cursor.group(Delimiter::Parenthesis, "`(` and the rows")?;
-    let mut inside = Cursor::inside(cursor.parser(), &group);
-    let (value, widened_to) = match function {
-        Aggregate::Count => (None, None),
-        Aggregate::Unique => (Some(path(&mut inside)?), None),
-        Aggregate::Sum => summand(&mut inside).map(|(value, ty)| (Some(value), ty))?,
-    };
-    if value.is_some() {
-        inside.word("for")?;
-    }
-    let (row, collection, condition) = condition::rows(&mut inside)?;
-    inside.end("`)`")?;
-    Ok(AggregateDecl { function, at, value, widened_to, row, collection, condition })
-}
-
-/// `x.size`, `x.size as u32` or `u32::from(x.size)`. Also returns that type.
-fn summand(cursor: &mut Cursor<'_>) -> Parsed<(PathDecl, Option<Name>)> {
-    let parser = cursor.parser();
-    if is_from(cursor) {
-        let ty = parser.number_type(cursor.name("a type")?);
-        cursor.punct("::")?;
-        cursor.word("from")?;
-        let group = cursor.group(Delimiter::Parenthesis, "`(`")?;
-        return Ok((in_parentheses(cursor, &group, path)?, Some(ty)));
-    }
-    let value = path(cursor)?;
-    let ty = cursor.take_word("as").map(|_| cursor.name("an integer type")).transpose()?;
-    Ok((value, ty.map(|ty| parser.number_type(ty))))
 }
 
 /// `input.a.b`, `Worker[input.worker].a`, or one word
@@ -564,7 +320,7 @@ pub(super) fn path(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
 }
 
 /// `Fast` or `Mode::Fast`
-fn variant(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
+pub(super) fn variant(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
     let first = cursor.any_name("a value")?;
     let Some(colons) = cursor.take_punct("::") else { return Ok(PathDecl::of(vec![first])) };
     let name = cursor.name("a variant")?;

@@ -40,7 +40,9 @@ pub(super) fn alternative(cursor: &mut Cursor<'_>) -> Parsed<Pattern> {
             return Ok(Pattern::Binding(name, Box::new(inner)));
         }
 
-        let Some(constructor) = operand::take_constructor(cursor, true)? else { return range(cursor, operand::sum) };
+        let Some(constructor) = super::constructors::take_constructor(cursor, true)? else {
+            return range(cursor, operand::sum);
+        };
         match cursor.take_group(Delimiter::Parenthesis).or_else(|| cursor.take_group(Delimiter::Brace)) {
             Some(group) => built(cursor, at, constructor, &group),
             None => Ok(Pattern::Built(at, constructor, Vec::new())),

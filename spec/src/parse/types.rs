@@ -5,7 +5,7 @@ use super::cursor::Cursor;
 use super::literal::{Quantity, quantity};
 use super::operand::MAX_LENGTH;
 use super::rust_types::named_type;
-use super::{Parsed, Parser, literal, operand, unsupported};
+use super::{Parsed, Parser, operand, unsupported};
 use crate::ast::{
     Attributes, FieldDecl, LiteralDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef, nth_field,
 };
@@ -133,7 +133,7 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
     let element = cursor.parser().nested(cursor, type_)?;
     if name.text == "Option" {
         let problem = Diagnostic::new(Code::Syntax, name.at, "only a field can be optional");
-        return Err(problem.help(format!("write `{element}`, and `?` after the type of the field")).into());
+        return Err(problem.help(format!("write `{element}`, and `?` after the type of the field; for an element that can be missing, declare an enum such as `enum Slot {{ Empty, Full({element}) }}`")).into());
     }
     if let Some(at) = cursor.take_punct("?") {
         let problem = Diagnostic::new(Code::Syntax, at, "the elements of a list are never absent");
@@ -146,7 +146,8 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
 /// The constant after the `;` of an array
 pub(super) fn array_length(cursor: &mut Cursor<'_>) -> Parsed<usize> {
     let length = operand::operand(cursor)?;
-    if let LiteralDecl::Int(length @ 1..=MAX_LENGTH) = literal::evaluate(&length, None, cursor.parser().sink)?
+    if let LiteralDecl::Int(length @ 1..=MAX_LENGTH) =
+        super::const_items::evaluate(&length, None, cursor.parser().sink)?
         && let Ok(length) = length.try_into()
     {
         return Ok(length);

@@ -89,10 +89,27 @@ fn the_neighbours_of_these_mistakes_are_accepted() {
         "{ let low = b & 15; if low > 0 { (low - 1) / 2 } else { 0 } }",
         "(b == 0).then_some(0).unwrap_or_else(|| 10 / b)",
         "if b < 8 { TOP >> b } else { !TOP }",
+        "((if b > 0 { self.x } else { 0 }).wrapping_sub(1) as u32 / 2) as u8",
         "match (self.queue.first(), self.queue.last()) { (Some(a), None) | (None, Some(a)) if *a > 5 => *a, _ => 0 }",
     ] {
         let machine = edited(MACHINE, "half(b)", value);
         assert!(diagnosed(&format!("selvedge::lifecycle! {{ {machine} }}")).is_empty(), "{value}");
+    }
+}
+
+#[test]
+fn a_cast_keeps_a_number_that_the_guard_keeps_in_range() {
+    for (guard, is_enough) in [
+        ("n <= self.window.max(0) as u32", true),
+        ("n <= self.window.max(1) as u32", false),
+        ("n <= i32::MAX as u32 && self.window >= 0", true),
+        ("n <= i32::MAX as u32 + 1 && self.window >= 0", false),
+    ] {
+        let text = format!(
+            "selvedge::lifecycle! {{ machine M {{ window: i32; states initial final Open;
+            send(n: u32): Open when {guard} => set {{ window -= n as i32 }}; }} }}"
+        );
+        assert_eq!(diagnosed(&text).is_empty(), is_enough, "{guard}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! The forms that only a machine has: a seal, fields of states, Rust's spellings, and transitions that emit, reject or are due.
+//! The forms that only a machine has: a seal, fields of states, Rust's spellings, calls of Rust functions, and transitions that emit, reject or are due.
 
 use super::outline::Outline;
 use fastrand::Rng;
@@ -48,6 +48,14 @@ const EFFECTS: [&str; 7] = [
     "reject Spilt { total: # }",
 ];
 
+/// A guard of `new`, an error that changes the state, and a call of a Rust function.
+const OPTIONAL_PARTS: [&str; 3] = [
+    "new(amount: u8) when amount == 200 => reject Spilt { total: amount };",
+    "burst(amount: u8): Filling -> Draining when is_large => set { own_total = # }, reject Spilt { total: amount };",
+    "fn mix(a: u8) -> u8 = core::convert::identity;
+    stir(amount: u8): Filling when amount > 0 && mix(#) > amount => set { own_total = amount };",
+];
+
 pub(super) fn add(outline: &mut Outline, random: &mut Rng) {
     let mut lines = ITEMS.map(String::from).to_vec();
     lines.push("begin(amount: u8): S0 -> Filling { own_total: amount } => emit Fill { total: amount };".to_owned());
@@ -65,11 +73,20 @@ pub(super) fn add(outline: &mut Outline, random: &mut Rng) {
     }
 
     outline.is_sealed = random.bool();
+    for part in OPTIONAL_PARTS {
+        if random.bool() {
+            lines.push(part.replace('#', pick(&NUMBERS, random)));
+        }
+    }
+    let has_call = lines.iter().any(|line| line.starts_with("fn "));
     outline.definitions.extend(lines);
     // A view would have to show each field that a guard reads.
     outline.views.retain(|view| view.contains("show all"));
     for bound in &mut outline.bounds {
         bound.entries.push(("amount".to_owned(), "{0, 1, 200, 255}".to_owned()));
+        if has_call {
+            bound.entries.push(("result_of_mix".to_owned(), "{0, 255}".to_owned()));
+        }
     }
 }
 

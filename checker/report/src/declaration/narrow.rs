@@ -1,8 +1,7 @@
 //! A declaration on a target whose `usize` has 32 bits.
 
 use super::Declaration;
-use selvedge_spec::ir::Rule;
-use selvedge_spec::ir::{Outcome, RuleKind, System};
+use selvedge_spec::ir::{Command, Expr, Outcome, Rule, RuleKind, System};
 use selvedge_spec::print::Printer;
 use std::sync::Arc;
 
@@ -24,7 +23,8 @@ impl NarrowReading {
                 && claim(&wide.system, first) == claim(&narrow.system, second)
         }) && outcomes(first)
             .zip(outcomes(second))
-            .all(|(first, second)| first.guard == second.guard && first.sources().eq(second.sources()));
+            .all(|(first, second)| have_one_meaning(first, second))
+            && first.commands.iter().zip(&second.commands).all(|(first, second)| deadline(first) == deadline(second));
         if is_covered { None } else { Some(Self { wide: wide.system.clone(), narrow }) }
     }
 }
@@ -32,6 +32,15 @@ impl NarrowReading {
 /// Returns the text of the claim of a rule, in which `usize::MAX` is a number.
 fn claim(system: &System, rule: &Rule) -> String {
     Printer::new(system).rule(&rule.body)
+}
+
+fn have_one_meaning(first: &Outcome, second: &Outcome) -> bool {
+    let have_one_target = first.also.iter().zip(&second.also).all(|(first, second)| first.target == second.target);
+    first.guard == second.guard && first.sources().eq(second.sources()) && have_one_target
+}
+
+fn deadline(command: &Command) -> Option<[&Expr; 2]> {
+    command.due.as_ref().map(|due| [&due.instant, &due.condition])
 }
 
 fn outcomes(system: &System) -> impl Iterator<Item = &Outcome> {

@@ -2,10 +2,12 @@
 
 mod bindings;
 mod bits;
+mod branches;
 mod cases;
 mod compare;
 mod constants;
 mod coverage;
+mod division;
 mod elements;
 mod equality;
 mod iteration;

@@ -52,6 +52,7 @@ impl LocalScope<'_> {
     fn reduce(&self, operand: &mut Operand) -> Option<Reduced> {
         loop {
             let at = operand.location();
+            self.type_constant_branch(operand);
             match (self.reduce_all(operand.children().eager)?, operand.form()) {
                 (Reduced::Plain, Some(CompoundForm::If { condition, otherwise, .. })) => {
                     return Some(Reduced::AtChoice {

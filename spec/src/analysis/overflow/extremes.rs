@@ -1,25 +1,57 @@
 //! Limits of numbers with nested minima and maxima, which are *extremes*.
 //!
 //! An extreme equals one of its operands, so a claim about it splits into two claims about these. `left - min(a, b)` is
-//! not negative if `left - a` or `left - b` is not, and `left - max(a, b)` if neither is.
+//! not negative if `left - a` or `left - b` is not, and `left - max(a, b)` if neither is. An extreme in a guard splits what is
+//! known in the same way.
 
 use super::linear::linear_form;
 use super::relations::Relations;
 use crate::analysis::ranges::Range;
-use crate::ir::{Arithmetic, Expr};
+use crate::ir::{Arithmetic, Comparison, Expr};
 use crate::linear::Linear;
 
 /// The most splits for one limit. Without it, each extreme of a sum could double the work.
 const MAX_SPLITS: usize = 64;
 
-/// Returns true if splitting its extremes shows that a number is within a range.
+/// The most extremes of the guards that are split, each by itself.
+const MAX_GUARD_SPLITS: usize = 4;
+
+/// Returns true if splitting extremes shows that a number is within a range.
 pub(super) fn is_within(number: &Expr, allowed: Range, known: &Relations<'_>) -> bool {
-    let Some(number) = linear_form(number) else { return false };
+    let Some(number) = linear_form(number).map(|number| without_wrapping(number, known)) else { return false };
     let margins = [number.clone().minus(&Linear::constant(allowed.low)), Linear::constant(allowed.high).minus(&number)];
+
     margins.iter().all(|margin| {
-        let mut splits_left = MAX_SPLITS;
-        margin.as_ref().is_some_and(|margin| is_never_negative(margin, known, &mut splits_left))
+        let Some(margin) = margin else { return false };
+        let holds = |known: &Relations<'_>| {
+            let mut splits_left = MAX_SPLITS;
+            is_never_negative(margin, known, &mut splits_left)
+        };
+        holds(known)
+            || known.extremes().take(MAX_GUARD_SPLITS).any(|extreme| cases_of(extreme, known).all(|case| holds(&case)))
     })
+}
+
+/// Lists what is known where an extreme equals one of its operands, for each that it can equal.
+fn cases_of<'s>(extreme: &Expr, known: &Relations<'s>) -> impl Iterator<Item = Relations<'s>> {
+    let Expr::Arithmetic(_, left, right) = extreme else { unreachable!("an extreme has two operands") };
+    let equations = [left, right].map(|side| Expr::Compare(Comparison::Eq, extreme.clone().into(), side.clone()));
+    equations.into_iter().filter_map(|equation| known.clone().learn(&equation, true))
+}
+
+/// Replaces each remainder by its dividend, if that is known to be below the divisor. So a cast that changes no value disappears.
+fn without_wrapping(number: Linear<Expr>, known: &Relations<'_>) -> Linear<Expr> {
+    let replaced = |sum: &Linear<Expr>, part: &Expr, factor: i128| {
+        let Expr::Arithmetic(Arithmetic::Rem, dividend, divisor) = part else { return None };
+        let unchanged = Range { low: 0, high: linear_form(divisor)?.as_constant()? - 1 };
+        if !unchanged.covers(known.range(dividend)) {
+            return None;
+        }
+        let rest = sum.clone().plus_times(factor.checked_neg()?, &Linear::variable(part.clone()))?;
+        rest.plus_times(factor, &linear_form(dividend)?)
+    };
+    let terms = number.terms().to_vec();
+    terms.iter().fold(number, |sum, (part, factor)| replaced(&sum, part, *factor).unwrap_or(sum))
 }
 
 fn is_never_negative(number: &Linear<Expr>, known: &Relations<'_>, splits_left: &mut usize) -> bool {
