@@ -85,7 +85,7 @@ fn the_width_of_usize_also_decides_which_other_rows_change() {
         command Make(id: i64, n: u32) on E[id] {
             made when absent => create, set { n = input.n as usize, is_hit = false }; kept otherwise => keep; }
         command Hit(id: i64) on E[id] { kept when absent => keep;
-            hit otherwise => also each e in E: e.id != input.id && e.n «>¦>=» usize::MAX { set { is_hit = true } }; }
+            hit otherwise => keep, also each e in E: e.id != input.id && e.n «>¦>=» usize::MAX { set { is_hit = true } }; }
         always none_is_hit: all e in E: !e.is_hit; }",
     );
 }
@@ -157,4 +157,15 @@ fn fairness_does_not_choose_the_result_of_a_function() {
         let refusal = Declaration::parse("m.life", &chosen, false).expect_err("it is refused").message;
         assert!(refusal.contains("fairness must not choose it"), "{refusal}");
     }
+}
+
+#[test]
+fn a_way_back_does_not_choose_the_result_of_a_function() {
+    let [sure, chosen] = twins(
+        "machine M { fn is_ready(n: u8) -> bool« { n == 0 }¦;» n: u8 = 0; states initial A, B; resettable;
+        go: A -> B; back: B -> A when is_ready(self.n); }",
+    );
+    assert_verdict(&sure, Holds);
+    let refusal = Declaration::parse("m.life", &chosen, false).expect_err("it is refused").message;
+    assert!(refusal.contains("a result that `is_ready` never has"), "{refusal}");
 }

@@ -48,6 +48,12 @@ pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System,
 pub(super) fn resettable(context: &Context, scope: &GlobalScope<'_>, system: &mut System) {
     for (index, decl) in context.entities.iter().enumerate() {
         let Some(claim) = &decl.resettable else { continue };
+        if let Some(call) = system.machine().and_then(|machine| machine.calls.first()) {
+            let message =
+                format!("a way back may need a result that `{}` never has, so no check can show one", call.function);
+            let help = "pass the result as an input, or state the way back with `eventually`";
+            scope.report(Diagnostic::new(Code::NoWayBack, claim.at, message).help(help));
+        }
         let within = within(&claim.within, scope, system);
         system.entities[index].resettable = Some(Resettable { at: claim.at, within });
     }

@@ -73,8 +73,9 @@ pub(super) fn add(outline: &mut Outline, random: &mut Rng) {
     }
 
     outline.is_sealed = random.bool();
+    let is_resettable = outline.entities[0].members.iter().any(|member| member.starts_with("resettable"));
     for part in OPTIONAL_PARTS {
-        if random.bool() {
+        if random.bool() && !(is_resettable && part.starts_with("fn ")) {
             lines.push(part.replace('#', pick(&NUMBERS, random)));
         }
     }
