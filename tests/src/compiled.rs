@@ -14,7 +14,7 @@ const IN_ONE: usize = 50;
 const LONG_RUN: usize = 200;
 
 /// The settings of a long run. They pay off only there, because other tests cannot share the dependencies then.
-const LONG_PROFILE: &str = "panic = \"abort\"\ncodegen-units = 1\npackage.\"*\".opt-level = 1\n";
+const LONG_PROFILE: &str = "codegen-units = 1\npackage.\"*\".opt-level = 1\n";
 
 /// A temporary package of programs. Each must succeed and print a number.
 #[derive(Debug)]
@@ -69,7 +69,7 @@ impl<T> Programs<'_, T> {
         // The dependency versions of this workspace, so that nothing is downloaded.
         fs::copy(format!("{WORKSPACE}/Cargo.lock"), folder.join("Cargo.lock")).expect("the workspace has a lock file");
         let manifest = format!(
-            "[package]\nname = '{name}'\nedition = '2024'\n[workspace]\n[profile.dev]\ndebug = false\n{profile}\
+            "[package]\nname = '{name}'\nedition = '2024'\n[workspace]\n[profile.dev]\ndebug = false\nincremental = false\n{profile}\
              [dependencies]\nselvedge.path = '{WORKSPACE}/runtime'\nselvedge-engine.path = '{WORKSPACE}/checker/engine'\n\
              selvedge-engine.features = ['shared-spec']\n{}",
             dependencies.replace("WORKSPACE", WORKSPACE)
