@@ -9,6 +9,7 @@ use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::{Extent, Report};
 use selvedge_report::verdict::Verdict;
+use selvedge_spec::ir::{Root, System, Target};
 use selvedge_tests::generator::outline::Bound;
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
 use selvedge_tests::{need, scaled};
@@ -253,6 +254,10 @@ fn compare(report: &Report, bounded: &Report) -> Result<(), String> {
             return Err(format!("the bound contradicts `{}`", other.name));
         }
         let Some(rule) = report.rules.iter().find(|rule| rule.name == other.name) else { continue };
+        // A bound has no command for a row beyond its keys, so that row waits there although a fair command would free it.
+        if rule.kind == Kind::Eventually && creates_by_computed_key(system) {
+            continue;
+        }
         if report.scope(&rule.name).is_some_and(|scope| scope.extent == Extent::Unbounded) {
             let is_unreached = matches!(rule.verdict, Verdict::Vacuous | Verdict::Violated);
             if other.path.is_some() || is_unreached && other.verdict == Verdict::Holds {
@@ -266,4 +271,10 @@ fn compare(report: &Report, bounded: &Report) -> Result<(), String> {
         }
     }
     Ok(())
+}
+
+fn creates_by_computed_key(system: &System) -> bool {
+    let changes = system.commands.iter().flat_map(|command| &command.outcomes).flat_map(|outcome| &outcome.also);
+    let mut created = changes.filter(|also| also.effect.creates());
+    created.any(|also| matches!(&also.target, Target::One(lookup) if matches!(lookup.key.root, Root::Key(..))))
 }
