@@ -34,11 +34,15 @@ impl LocalScope<'_> {
     }
 
     fn relations<'r>(&'r self, type_at: &'r dyn Fn(&Path) -> Option<&'r Type>) -> Option<Relations<'r>> {
-        // What one condition establishes decides parts of the others, so all are read twice.
-        let mut premises = self.known.premises().chain(self.known.conclusions()).chain(self.known.premises());
-        premises.try_fold(Relations::anywhere(self.system, type_at), |known, (condition, holds)| {
-            known.learn(condition, holds)
-        })
+        let learned = self.known.relations().get_or_init(|| {
+            // What one condition establishes decides parts of the others, so all are read twice.
+            let mut premises = self.known.premises().chain(self.known.conclusions()).chain(self.known.premises());
+            let nothing = Relations::anywhere(self.system, type_at, Vec::new());
+            premises
+                .try_fold(nothing, |known, (condition, holds)| known.learn(condition, holds))
+                .map(Relations::into_linear)
+        });
+        Some(Relations::anywhere(self.system, type_at, learned.clone()?))
     }
 
     /// The type at a path; `None` if it starts at something that is bound further inside.

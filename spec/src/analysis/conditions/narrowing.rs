@@ -1,6 +1,6 @@
 //! Flow-sensitive facts: conclusions from the conditions that were evaluated before.
 
-use super::premises::Premises;
+use super::premises::{Premises, RelationCache};
 use crate::ir::{Aggregate, Comparison, Expr, Literal, Path, Root, StateId, Step};
 use selvedge_core::ir::Binder;
 use std::collections::{BTreeMap, BTreeSet};
@@ -171,6 +171,10 @@ impl Narrowing {
     /// Lists the conditions whose value follows from several of those together.
     pub(super) fn conclusions(&self) -> Vec<(&Expr, bool)> {
         self.premises.conclusions()
+    }
+
+    pub(super) fn relations(&self) -> &RelationCache {
+        &self.premises.relations
     }
 
     fn row(&mut self, root: &Root) -> &mut RowNarrowing {

@@ -2,8 +2,11 @@
 
 use crate::analysis::overflow::integer;
 use crate::ir::{Arithmetic, Comparison, Expr};
+use crate::linear::Linear;
 use selvedge_core::ir::Binder;
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// A condition with its value.
@@ -15,10 +18,16 @@ pub(super) struct Premises {
     /// Conditions of earlier outcomes. All later outcomes share them.
     earlier: Arc<Vec<Premise>>,
     here: Vec<Premise>,
+    /// Computed when it is first needed, and replaced whenever the premises change.
+    pub(super) relations: Rc<RelationCache>,
 }
+
+/// The linear relations that follow from some premises; `None` if these contradict each other.
+pub(super) type RelationCache = OnceCell<Option<Vec<Linear<Expr>>>>;
 
 impl Premises {
     pub(super) fn add(&mut self, condition: &Expr, value: bool) {
+        self.relations = Rc::default();
         let premise = Arc::new((condition.clone(), value));
         match Arc::get_mut(&mut self.earlier) {
             Some(earlier) if self.here.is_empty() => earlier.push(premise),
@@ -35,6 +44,7 @@ impl Premises {
         let all = self.earlier.iter().chain(&self.here);
         self.here = all.map(|premise| Arc::new((binder.expr(&premise.0), premise.1))).collect();
         self.earlier = Arc::default();
+        self.relations = Rc::default();
     }
 
     /// Returns true if some premise would have the other value if all these pairs were equal.

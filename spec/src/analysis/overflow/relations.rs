@@ -56,8 +56,17 @@ impl<'s> Relations<'s> {
         Self::without_relations(system, Surroundings::Step { command, place, read })
     }
 
-    pub(in crate::analysis) fn anywhere(system: &'s System, type_at: &'s dyn Fn(&Path) -> Option<&'s Type>) -> Self {
-        Self::without_relations(system, Surroundings::Anywhere(type_at))
+    pub(in crate::analysis) fn anywhere(
+        system: &'s System,
+        type_at: &'s dyn Fn(&Path) -> Option<&'s Type>,
+        known: Vec<Linear<Expr>>,
+    ) -> Self {
+        Self { known, ..Self::without_relations(system, Surroundings::Anywhere(type_at)) }
+    }
+
+    /// Returns the relations between numbers, which are all that a range depends on.
+    pub(in crate::analysis) fn into_linear(self) -> Vec<Linear<Expr>> {
+        self.known
     }
 
     fn without_relations(system: &'s System, surroundings: Surroundings<'s>) -> Self {
