@@ -27,7 +27,7 @@ pub use crate::{
 #[cfg(feature = "alloc")]
 pub use allocating::*;
 pub use integer::Integer;
-pub use machine::{DefaultHolder, Events, earliest, events};
+pub use machine::{DefaultHolder, Events, earliest, events, into_committed, prepared, unchanged, unchanged_mut};
 pub use selvedge_arithmetic::fnv1a;
 #[cfg(feature = "serde")]
 pub use serializing::*;

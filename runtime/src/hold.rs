@@ -57,6 +57,34 @@ impl<Row, T> DerefMut for With<Row, T> {
 
 impl<Row, T> Hold<Row> for With<Row, T> {}
 
+/// A copy of the row of a machine `M`, which is borrowed until the copy is committed to it or dropped.
+pub struct Prepared<'a, Row, M> {
+    pub(crate) row: Row,
+    pub(crate) machine: &'a mut M,
+}
+
+impl<Row: fmt::Debug, M> fmt::Debug for Prepared<'_, Row, M> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Prepared").field(&self.row).finish_non_exhaustive()
+    }
+}
+
+impl<Row, M> Deref for Prepared<'_, Row, M> {
+    type Target = Row;
+
+    fn deref(&self) -> &Row {
+        &self.row
+    }
+}
+
+impl<Row, M> DerefMut for Prepared<'_, Row, M> {
+    fn deref_mut(&mut self) -> &mut Row {
+        &mut self.row
+    }
+}
+
+impl<Row, M> Hold<Row> for Prepared<'_, Row, M> {}
+
 /// The default holder without an allocator.
 ///
 /// It is not `With<Row, ()>`, which programs can name: they would break when another crate turns on `alloc`.
@@ -118,5 +146,6 @@ mod sealed {
     impl<Row> Hold<Row> for super::Box<Row> {}
     impl<Row> Hold<Row> for super::Unboxed<Row> {}
     impl<Row, T> Hold<Row> for super::With<Row, T> {}
+    impl<Row, M> Hold<Row> for super::Prepared<'_, Row, M> {}
     impl<Row, H: super::Hold<Row>> Hold<Row> for super::KeyChecked<H> {}
 }

@@ -74,6 +74,7 @@
 //! | [`Timer`] | a command that is due at an instant |
 //! | [`Hold`], [`Owned`] | bounds for code that is generic over owned and borrowed rows |
 //! | [`With`] | a row that carries a value of the program |
+//! | [`Prepared`] | the steps of a machine that are not yet committed |
 //! | [`RowEvent`] | an event with its row |
 //! | [`Authorize`], [`ActorOf`], [`Forbidden`] | the actor of a command |
 //! | [`wire`] | strict JSON |
@@ -133,7 +134,7 @@ mod wrong_length;
 pub use authorize::{ActorOf, Authorize, Forbidden};
 #[cfg(feature = "store")]
 pub use hold::owned::Owned;
-pub use hold::{Hold, With};
+pub use hold::{Hold, Prepared, With};
 #[cfg(feature = "json")]
 pub use json::Json;
 pub use out_of_range::OutOfRange;

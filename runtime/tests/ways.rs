@@ -12,7 +12,7 @@ const HOLDERS: &str = "Door AnyDoor DoorRow DoorStore HangOutcome Lamp AnyLamp L
 /// They run the code of the dispatcher, which a check explores.
 const COMMANDS: &str = "execute hang do_hang push do_push pull do_pull wall do_wall scrap do_scrap new new_with light";
 /// They test the rules about the row, or take a row that exists already.
-const LOADING: &str = "deserialize decode read load insert insert_typed remove clone";
+const LOADING: &str = "deserialize decode read load insert insert_typed remove clone prepare";
 /// They can give a row that breaks a rule about that row.
 const UNCHECKED: &str = "decode_unchecked from_fields_unchecked load_unchecked dispatch_with_unchecked_totals";
 /// They return the same row in another form, a carried value, or an empty store.

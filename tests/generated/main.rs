@@ -14,6 +14,7 @@ mod machines;
 mod messages;
 mod odd;
 mod owners;
+mod prepared;
 mod protocols;
 mod row_rules;
 mod rows;

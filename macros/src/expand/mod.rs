@@ -38,7 +38,7 @@ use quote::quote;
 use scope::Scope;
 use selvedge_spec::Spans;
 use selvedge_spec::ir::{EntityId, System};
-use states::{any_state, carried, loading, may_become, row, state_types, typed_row};
+use states::{any_state, carried, loading, may_become, prepared, row, state_types, typed_row};
 use types::payloads;
 
 /// Expands a declaration without errors. `narrow` is its reading where a `usize` has 32 bits.
@@ -125,6 +125,7 @@ fn expand_entity(id: EntityId, scope: &Scope<'_>) -> TokenStream {
     let row = row::expand_row(entity, scope);
     let typed_row = typed_row::expand_typed_row(entity, &describe::transition_table(id, scope), scope);
     let carrying_methods = carried::expand_methods(entity, scope);
+    let prepared_methods = prepared::expand_methods(entity, scope);
     let any_enum = any_state::expand_any_enum(entity, scope);
     let loading = loading::expand_loading(entity, scope);
     let modules = StateModules::new(id, scope);
@@ -151,6 +152,7 @@ fn expand_entity(id: EntityId, scope: &Scope<'_>) -> TokenStream {
         #entity_module
         #state_methods
         #carrying_methods
+        #prepared_methods
         #reply_conversions
         #illegal_methods
         #methods_in_any_state

@@ -2,7 +2,7 @@
 
 use super::typed::with;
 use crate::hold::Unboxed;
-use crate::{Timestamp, With};
+use crate::{Prepared, Timestamp, With};
 
 /// The holder of a row that carries no value. That of a sealed machine is no box.
 pub trait DefaultHolder<Row> {
@@ -31,6 +31,26 @@ impl<Row> DefaultHolder<Row> for Unboxed<Row> {
     fn release(self) -> Row {
         self.0
     }
+}
+
+/// Pairs a machine with a copy of its row.
+pub const fn prepared<Row, M>(row: Row, machine: &mut M) -> Prepared<'_, Row, M> {
+    Prepared { row, machine }
+}
+
+/// Borrows the machine that is unchanged so far.
+pub const fn unchanged<'p, Row, M>(prepared: &'p Prepared<'_, Row, M>) -> &'p M {
+    prepared.machine
+}
+
+/// Borrows that machine for changes of its carried value.
+pub const fn unchanged_mut<'p, Row, M>(prepared: &'p mut Prepared<'_, Row, M>) -> &'p mut M {
+    prepared.machine
+}
+
+/// Separates the changed row and its machine.
+pub fn into_committed<Row, M>(prepared: Prepared<'_, Row, M>) -> (Row, &mut M) {
+    (prepared.row, prepared.machine)
 }
 
 /// The events of one transition, which emits at most `N`.

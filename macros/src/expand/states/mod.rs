@@ -6,6 +6,7 @@ mod facts;
 pub(crate) mod getters;
 pub(crate) mod loading;
 pub(crate) mod may_become;
+pub(crate) mod prepared;
 pub(crate) mod row;
 mod rules;
 pub(crate) mod state_types;
