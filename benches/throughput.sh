@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 source benches/measure.sh
 
 CRITERION_HOME=$place cargo bench --quiet --package selvedge-checker --package selvedge-benches --bench throughput \
-    -- --warm-up-time 0.3 --measurement-time 1 --sample-size 20 '^(dispatch commands|state machine|keyed|typed calls)' >/dev/null
+    -- --warm-up-time 1 --measurement-time 3 --sample-size 50 '^(dispatch commands|state machine|keyed|typed calls)' >/dev/null
 
 {
     printf '| task | million transitions a second |\n| --- | --- |\n'

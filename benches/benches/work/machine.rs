@@ -1,11 +1,12 @@
-//! One round of a pump: five events, one of them guarded. A single machine changes in place and emits nothing. With
-//! keys, each event looks its pump up and returns an event, and the rounds visit all pumps in turn.
+//! Five events of a pump. A single machine changes in place, emits nothing, and gets its events in a random order. With keys,
+//! each event looks its pump up and returns an event, and the rounds visit all pumps in turn.
 
 use super::Work;
 use super::peers::{rust_fsm, smlang, statig};
 use selvedge_benches::pump::{Build, Command, Degrade, Finish, Id, Pumps, Recover, Reply, Reset, Start};
-use selvedge_benches::single_pump::Pump;
+use selvedge_benches::single_pump::{AnyPumpWith, Pump, PumpState};
 use std::hint::black_box;
+use std::sync::LazyLock;
 
 /// An event of the pump.
 #[derive(Clone, Copy, Debug)]
@@ -27,43 +28,28 @@ pub(crate) fn works() -> Vec<Work> {
         Work {
             group: "state machine",
             name: "selvedge",
-            prepare: |units| {
-                let mut pump = Pump::new_with(()).into_any();
-                rounds(units, move |happens| {
-                    let pump = black_box(&mut pump);
-                    let _ = match happens {
-                        Happens::Start(generation) => pump.start(generation),
-                        Happens::Degrade(level) => pump.degrade(level),
-                        Happens::Recover(level) => pump.recover(level),
-                        Happens::Finish => pump.finish(),
-                        Happens::Reset => pump.reset(),
-                    };
-                })
-            },
+            prepare: |units| walk(units, || Pump::new_with(()).into_any(), take),
         },
         Work {
             group: "state machine",
             name: "statig",
-            prepare: |units| {
-                let mut pump = statig::new();
-                rounds(units, move |happens| black_box(&mut pump).handle(&happens))
-            },
+            prepare: |units| walk(units, statig::new, |pump, happens| pump.handle(&happens)),
         },
-        Work {
-            group: "state machine",
-            name: "smlang",
-            prepare: |units| {
-                let mut pump = smlang::new();
-                rounds(units, move |happens| smlang::take(black_box(&mut pump), happens))
-            },
-        },
+        Work { group: "state machine", name: "smlang", prepare: |units| walk(units, smlang::new, smlang::take) },
         Work {
             group: "state machine",
             name: "rust-fsm",
-            prepare: |units| {
-                let mut pump = rust_fsm::Pump::default();
-                rounds(units, move |happens| black_box(&mut pump).take(happens))
-            },
+            prepare: |units| walk(units, rust_fsm::Pump::default, rust_fsm::Pump::take),
+        },
+        Work {
+            group: "state machine",
+            name: "hand-written",
+            prepare: |units| walk(units, ByHand::default, |pump, happens| _ = pump.take(happens)),
+        },
+        Work {
+            group: "state machine",
+            name: "selvedge, state first",
+            prepare: |units| walk(units, || Pump::new_with(()).into_any(), take_by_state),
         },
         Work { group: "keyed, 1 row", name: "selvedge", prepare: |units| generated(units, 1) },
         Work { group: "keyed, 1 row", name: BY_HAND, prepare: |units| by_hand(units, 1) },
@@ -123,9 +109,60 @@ fn keyed_rounds<P: Default + 'static>(
     })
 }
 
-fn rounds(units: usize, mut take: impl FnMut(Happens) + 'static) -> Box<dyn FnOnce()> {
-    let happens: Vec<_> = (1..).take(units).flat_map(round).collect();
-    Box::new(move || happens.into_iter().for_each(|happens| take(black_box(happens))))
+/// The length of the random walk. A branch predictor would learn a much shorter one.
+const WALK_LENGTH: usize = 1 << 18;
+
+/// The events that each machine gets. One in eight is drawn without regard to the state, and the others are legal.
+static WALK: LazyLock<Vec<Happens>> = LazyLock::new(|| {
+    let mut random = fastrand::Rng::with_seed(1);
+    let mut pump = ByHand::default();
+    let mut events = Vec::new();
+    while events.len() < WALK_LENGTH {
+        let may_be_illegal = random.u8(..8) == 0;
+        loop {
+            let happens = round(pump.generation + random.i64(0..4))[random.usize(..5)];
+            if pump.take(happens).is_some() || may_be_illegal {
+                break events.push(happens);
+            }
+        }
+    }
+    events
+});
+
+/// Gives a machine five events of the walk for each unit. At its end, a new machine begins it again.
+fn walk<M>(units: usize, new: impl Fn() -> M + 'static, take: impl Fn(&mut M, Happens) + 'static) -> Box<dyn FnOnce()> {
+    let walk = LazyLock::force(&WALK);
+    let length = 5 * units;
+    Box::new(move || {
+        for taken in (0..length).step_by(WALK_LENGTH) {
+            let mut pump = new();
+            for happens in walk.iter().take(length - taken) {
+                take(black_box(&mut pump), *happens);
+            }
+        }
+    })
+}
+
+fn take(pump: &mut AnyPumpWith<()>, happens: Happens) {
+    let _ = match happens {
+        Happens::Start(generation) => pump.start(generation),
+        Happens::Degrade(level) => pump.degrade(level),
+        Happens::Recover(level) => pump.recover(level),
+        Happens::Finish => pump.finish(),
+        Happens::Reset => pump.reset(),
+    };
+}
+
+/// Asks for the state before it looks at the event, as statig does.
+fn take_by_state(pump: &mut AnyPumpWith<()>, happens: Happens) {
+    let _ = match pump.state() {
+        PumpState::Idle if let Happens::Start(generation) = happens => pump.start(generation),
+        PumpState::Running if let Happens::Degrade(level) = happens => pump.degrade(level),
+        PumpState::Running if let Happens::Finish = happens => pump.finish(),
+        PumpState::Degraded if let Happens::Recover(level) = happens => pump.recover(level),
+        PumpState::Done if let Happens::Reset = happens => pump.reset(),
+        _ => return,
+    };
 }
 
 fn command(id: i64, happens: Happens) -> Command {
