@@ -20,6 +20,7 @@ mod random;
 mod reports;
 mod repository;
 mod soundness;
+mod standalone;
 mod time;
 mod unbounded;
 mod verdicts;

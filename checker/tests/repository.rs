@@ -110,7 +110,7 @@ fn model_reaches_spec_only_through_the_macro() {
 fn a_downstream_crate_links_few_crates() {
     let linked = tree("selvedge", "normal");
     let (ours, others): (Vec<_>, Vec<_>) = linked.iter().partition(|name| name.starts_with("selvedge"));
-    assert!(ours.len() <= 5 && others.len() <= 12, "{ours:?} and {others:?}");
+    assert!(ours.len() <= 6 && others.len() <= 12, "{ours:?} and {others:?}");
 }
 
 /// The directories of all workspaces in this repository.
@@ -325,6 +325,7 @@ fn type_names_are_unique_within_a_crate() {
         "spec",
         "spec/core",
         "macros",
+        "macros/standalone",
         "runtime",
         "runtime/instant",
         "model",

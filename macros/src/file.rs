@@ -26,6 +26,16 @@ pub(crate) fn expand_file(name: &Literal, runtime: &Runtime) -> TokenStream {
     quote!(#expanded)
 }
 
+/// Expands the machine in a file for a comparison with the interpreter. `probe` is the path to the module that this needs.
+pub(crate) fn expand_probe(name: &Literal, probe: &TokenStream) -> TokenStream {
+    let machine = read_file(name)
+        .and_then(|(path, text)| with_line_numbers(|| selvedge_standalone::read(&path, &text).map(|it| it.0)));
+    match machine {
+        Ok(system) => selvedge_standalone::expand_probe(&system, probe),
+        Err(message) => compile_error(name.span(), &message),
+    }
+}
+
 fn read_file(name: &Literal) -> Result<(String, String), String> {
     let path = syn::parse_str::<syn::LitStr>(&name.to_string())
         .map_err(|_| "expected the file's name as a string, as `file = \"agent.life\"`".to_owned())?

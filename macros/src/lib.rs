@@ -48,6 +48,17 @@ pub fn lifecycle_with_store(tokens: TokenStream) -> TokenStream {
     expand_lifecycle(tokens, Some(Feature::Store))
 }
 
+/// Expands `[path to the module probe] file = "name"` for `selvedge_engine::machine!`.
+#[proc_macro]
+pub fn probe(tokens: TokenStream) -> TokenStream {
+    let expansion = match Input::parse(tokens.into(), None) {
+        Ok(Input { runtime, source: Source::File(name) }) => file::expand_probe(&name, &runtime.path),
+        Ok(_) => expand::compile_error(proc_macro2::Span::call_site(), "expected the name of a file"),
+        Err((span, message)) => expand::compile_error(span, message),
+    };
+    expansion.into()
+}
+
 fn expand_lifecycle(tokens: TokenStream, greatest_feature: Option<Feature>) -> TokenStream {
     let expansion = match Input::parse(tokens.into(), greatest_feature) {
         Ok(Input { runtime, source: Source::Inline(declaration) }) => inline::expand_inline(declaration, &runtime),

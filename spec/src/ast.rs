@@ -22,7 +22,7 @@ pub(crate) use condition::{
     Overflow, PathDecl, Quantifier, RecordDecl,
 };
 pub(crate) use effect::{AlsoDecl, AssignDecl, EffectDecl, TargetDecl, ValueDecl};
-pub(crate) use machine::{MachineDecl, SealDecl};
+pub(crate) use machine::{MachineDecl, SealDecl, StateFieldDecl};
 pub(crate) use pattern::Pattern;
 pub(crate) use rule::{FairDecl, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
 pub(crate) use table::{ColumnDecl, ColumnTypeDecl, SpellingDecl, TableDecl};

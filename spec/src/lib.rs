@@ -56,11 +56,11 @@ pub mod export {
     pub use crate::unexportable::Unexportable;
 }
 
-pub use analysis::Range;
 #[cfg(feature = "tools")]
 pub use analysis::guard_may_hold;
 #[cfg(feature = "checks")]
 pub use analysis::{BoundSketch, SketchedKeys};
+pub use analysis::{Range, obstacles_to_standing_alone};
 pub use code::Code;
 pub use diagnostics::{Diagnostic, Sink, Spans, render_plain, render_plain_lex_error};
 #[cfg(feature = "render")]

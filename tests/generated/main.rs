@@ -22,6 +22,7 @@ mod rust_forms;
 mod schema;
 mod several;
 mod shared;
+mod standalone;
 mod time;
 mod values;
 mod valve;

@@ -29,18 +29,18 @@ impl Socket {
     }
 }
 
-async fn flush(ws: &mut AnyWsWith<Socket>) -> Result<(), Broken> {
+async fn flush(ws: &mut AnyWs<Socket>) -> Result<(), Broken> {
     let mut step = ws.prepare();
-    if let Ok(Some(WsEvent::Transmit(frame))) = step.send_reply() {
-        step.carried_mut().send(frame.kind).await?;
+    if let Ok(Some(WsEvent::Transmit { kind })) = step.send_reply() {
+        step.carried_mut().send(kind).await?;
     }
     step.commit();
     Ok(())
 }
 
-async fn flush_in_place(ws: &mut AnyWsWith<Socket>) -> Result<(), Broken> {
-    if let Ok(Some(WsEvent::Transmit(frame))) = ws.send_reply() {
-        ws.carried_mut().send(frame.kind).await?;
+async fn flush_in_place(ws: &mut AnyWs<Socket>) -> Result<(), Broken> {
+    if let Ok(Some(WsEvent::Transmit { kind })) = ws.send_reply() {
+        ws.carried_mut().send(kind).await?;
     }
     Ok(())
 }
@@ -54,7 +54,7 @@ fn polled<T>(future: impl Future<Output = T>, polls: usize) -> Option<T> {
     })
 }
 
-fn closed_by_peer() -> AnyWsWith<Socket> {
+fn closed_by_peer() -> AnyWs<Socket> {
     let mut ws = Ws::new_with(Socket::default(), Role::Server).into_any();
     ws.got_close().unwrap();
     ws
@@ -65,11 +65,11 @@ fn a_send_that_is_cancelled_at_any_point_loses_no_frame() {
     for polls in 0..=WAITS + 1 {
         let mut ws = closed_by_peer();
         assert_eq!(polled(flush(&mut ws), polls).is_some(), polls > WAITS);
-        assert_eq!(usize::from(ws.row().closes_sent()), ws.carried().sent.len());
+        assert_eq!(usize::from(ws.closes_sent()), ws.carried().sent.len());
 
         assert_eq!(polled(flush(&mut ws), WAITS + 1), Some(Ok(())));
         assert_eq!(ws.carried().sent, [Reply::Close], "cancelled after {polls} polls");
-        assert_eq!(ws.row().closes_sent(), 1);
+        assert_eq!(ws.closes_sent(), 1);
     }
 }
 
@@ -78,7 +78,7 @@ fn a_step_in_place_loses_that_frame() {
     let mut ws = closed_by_peer();
     assert_eq!(polled(flush_in_place(&mut ws), 1), None);
     assert_eq!(polled(flush_in_place(&mut ws), WAITS + 1), Some(Ok(())));
-    assert_eq!((ws.row().closes_sent(), ws.carried().sent.len()), (1, 0));
+    assert_eq!((ws.closes_sent(), ws.carried().sent.len()), (1, 0));
 }
 
 #[test]
@@ -101,7 +101,25 @@ fn several_steps_are_committed_or_dropped_together() {
         if commits {
             step.commit();
         }
-        assert_eq!(ws.state(), expected);
-        assert_eq!(matches!(ws, AnyWs::Terminated(_)), commits);
+        assert_eq!(*ws.state(), expected);
     }
+}
+
+#[test]
+fn a_machine_with_a_store_commits_in_the_same_way() {
+    mod radio {
+        selvedge::lifecycle!(file = "../examples/machines/radio.life");
+    }
+
+    let mut radio = radio::Radio::new_with(0).into_any();
+    for commits in [false, true] {
+        let mut step = radio.prepare();
+        step.wake().and_then(|()| step.transmit(3)).unwrap();
+        *step.carried_mut() += 1;
+        if commits {
+            step.commit();
+        }
+        assert_eq!(matches!(radio, radio::AnyRadio::Transmitting(_)), commits);
+    }
+    assert_eq!((radio.row().channel(), *radio.carried()), (Some(3), 2));
 }

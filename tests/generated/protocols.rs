@@ -21,12 +21,12 @@ enum SizeLine {
 }
 
 fn declared_size(line: &[u8]) -> SizeLine {
-    let mut decoder = chunked::Chunked::new(usize::MAX, usize::MAX).into_any();
+    let mut decoder = chunked::Chunked::new(usize::MAX, usize::MAX);
     for (length, byte) in (1..).zip(line) {
-        match (decoder.feed(*byte), &decoder) {
+        match (decoder.feed(*byte), decoder.state()) {
             (Err(_), _) => return SizeLine::Invalid,
-            (_, chunked::AnyChunked::Body(body)) => return SizeLine::Complete { length, size: body.size() },
-            (_, chunked::AnyChunked::EndCr(_)) => return SizeLine::Complete { length, size: 0 },
+            (_, chunked::ChunkedState::Body(body)) => return SizeLine::Complete { length, size: body.size },
+            (_, chunked::ChunkedState::EndCr) => return SizeLine::Complete { length, size: 0 },
             _ => {}
         }
     }
@@ -92,10 +92,10 @@ fn characters_are_those_of_utf8parse() {
         let mut parser = utf8parse::Parser::new();
         bytes.iter().for_each(|byte| parser.advance(&mut expected, *byte));
 
-        let mut decoder = utf8::Utf8::new().into_any();
+        let mut decoder = utf8::Utf8::new();
         let events = bytes.iter().filter_map(|byte| decoder.feed(*byte).expect("each byte has a transition"));
         let found: Vec<_> =
-            events.map(|event| if let utf8::Utf8Event::Char(it) = event { Some(it.point) } else { None }).collect();
+            events.map(|event| if let utf8::Utf8Event::Char { point } = event { Some(point) } else { None }).collect();
         assert_eq!(found, expected.0, "{bytes:x?}");
         longest += found.iter().flatten().filter(|point| **point > 0xFFFF).count();
     }

@@ -17,6 +17,12 @@ const EXPANSION: Layers = Layers {
     modules: &["scope", "expressions", "types", "states", "commands", "store", "exports", "skeleton"],
 };
 
+const STANDALONE: Layers = Layers {
+    folder: "macros/standalone/src/",
+    prefix: "crate::",
+    modules: &["ident", "docs", "scope", "expressions", "items", "methods", "module", "probe", "source", "export"],
+};
+
 #[rustfmt::skip]
 const ENGINE: Layers = Layers {
     folder: "checker/engine/src/",
@@ -31,7 +37,7 @@ const ENGINE: Layers = Layers {
         // The methods without a bound.
         "simulation", "waiting", "evidence", "runs", "cutoff", "induction", "derived_bounds",
         // The plan, and the ways to call it.
-        "plan", "check", "comparison", "interactive", "model", "random_testing", "generated_system",
+        "plan", "check", "comparison", "interactive", "model", "random_testing", "probe", "generated_system",
         "__private",
     ],
 };
@@ -108,7 +114,7 @@ fn leaves_module(path: &str, code: &str) -> bool {
 
 #[test]
 fn modules_import_downwards() {
-    for layers in [EXPANSION, ENGINE, TRACE] {
+    for layers in [EXPANSION, STANDALONE, ENGINE, TRACE] {
         assert_eq!(layers.faults(), BTreeSet::new());
     }
 }

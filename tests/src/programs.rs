@@ -42,6 +42,8 @@ pub enum OptionalProgram {
     Jq,
     Lua,
     Npm,
+    /// The oldest compiler for exported code.
+    OldRustc,
     OpenSsl,
     PgBouncer,
     Postgres,
@@ -89,6 +91,7 @@ impl OptionalProgram {
             Self::Jq => ("jq", "jq"),
             Self::Lua => ("lua5.1", "lua5.1"),
             Self::Npm => ("npm", "npm"),
+            Self::OldRustc => ("/usr/bin/rustc", "rustc"),
             Self::OpenSsl => ("/usr/bin/openssl", "openssl"),
             Self::PgBouncer => ("/usr/sbin/pgbouncer", "pgbouncer"),
             Self::Postgres => ("/usr/lib/postgresql/VERSION/bin/postgres", "postgresql"),

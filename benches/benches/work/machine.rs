@@ -4,19 +4,11 @@
 use super::Work;
 use super::peers::{rust_fsm, smlang, statig};
 use selvedge_benches::pump::{Build, Command, Degrade, Finish, Id, Pumps, Recover, Reply, Reset, Start};
-use selvedge_benches::single_pump::{AnyPumpWith, Pump, PumpState};
+use selvedge_benches::single_pump::{by_event, by_method};
 use std::hint::black_box;
 use std::sync::LazyLock;
 
-/// An event of the pump.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Happens {
-    Start(i64),
-    Degrade(i64),
-    Recover(i64),
-    Finish,
-    Reset,
-}
+pub(crate) use by_event::Happens;
 
 /// The events of one round.
 pub(crate) fn round(generation: i64) -> [Happens; 5] {
@@ -28,7 +20,7 @@ pub(crate) fn works() -> Vec<Work> {
         Work {
             group: "state machine",
             name: "selvedge",
-            prepare: |units| walk(units, || Pump::new_with(()).into_any(), take),
+            prepare: |units| walk(units, || by_event::Pump::new().into_any(), |pump, happens| _ = pump.take(happens)),
         },
         Work {
             group: "state machine",
@@ -48,8 +40,8 @@ pub(crate) fn works() -> Vec<Work> {
         },
         Work {
             group: "state machine",
-            name: "selvedge, state first",
-            prepare: |units| walk(units, || Pump::new_with(()).into_any(), take_by_state),
+            name: "selvedge, a method for each event",
+            prepare: |units| walk(units, || by_method::Pump::new().into_any(), call_method),
         },
         Work { group: "keyed, 1 row", name: "selvedge", prepare: |units| generated(units, 1) },
         Work { group: "keyed, 1 row", name: BY_HAND, prepare: |units| by_hand(units, 1) },
@@ -143,25 +135,13 @@ fn walk<M>(units: usize, new: impl Fn() -> M + 'static, take: impl Fn(&mut M, Ha
     })
 }
 
-fn take(pump: &mut AnyPumpWith<()>, happens: Happens) {
+fn call_method(pump: &mut by_method::AnyPump, happens: Happens) {
     let _ = match happens {
         Happens::Start(generation) => pump.start(generation),
         Happens::Degrade(level) => pump.degrade(level),
         Happens::Recover(level) => pump.recover(level),
         Happens::Finish => pump.finish(),
         Happens::Reset => pump.reset(),
-    };
-}
-
-/// Asks for the state before it looks at the event, as statig does.
-fn take_by_state(pump: &mut AnyPumpWith<()>, happens: Happens) {
-    let _ = match pump.state() {
-        PumpState::Idle if let Happens::Start(generation) = happens => pump.start(generation),
-        PumpState::Running if let Happens::Degrade(level) = happens => pump.degrade(level),
-        PumpState::Running if let Happens::Finish = happens => pump.finish(),
-        PumpState::Degraded if let Happens::Recover(level) = happens => pump.recover(level),
-        PumpState::Done if let Happens::Reset = happens => pump.reset(),
-        _ => return,
     };
 }
 

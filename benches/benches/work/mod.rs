@@ -4,6 +4,7 @@
 mod agents;
 mod json;
 mod machine;
+mod parsers;
 mod peers;
 mod typed;
 
@@ -19,5 +20,5 @@ pub(crate) struct Work {
 
 /// The tasks that are both timed and counted. In each group, the generated code comes first.
 pub(crate) fn all() -> Vec<Work> {
-    [agents::works(), machine::works(), typed::works(), json::works()].into_iter().flatten().collect()
+    [agents::works(), machine::works(), parsers::works(), typed::works(), json::works()].into_iter().flatten().collect()
 }

@@ -26,6 +26,14 @@ pub mod memory {
     pub use crate::memory::{addressable_bytes, bytes_in_use, peak_bytes};
 }
 
+/// What the expansion of `machine!` names.
+pub mod probe {
+    pub use crate::probe::values::{Borrowed, Decode, Owned, decode, fields, millis, variant};
+    pub use crate::probe::{Probe, ProbedStep as Step, agree};
+    pub use selvedge_macros::probe as expand;
+    pub use selvedge_spec::interpret::{Row, Value};
+}
+
 pub mod progress {
     pub use crate::progress::{Progress, Stage, Watch};
 }

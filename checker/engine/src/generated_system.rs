@@ -6,6 +6,7 @@ use crate::evidence::proof_file_problems;
 use crate::interactive::{DynSession, Session, SessionInput};
 use crate::options::Options;
 use crate::plan::CheckPlan;
+use crate::probe::{Probe, Probed};
 use crate::report::{Report, Style, text};
 use crate::subject::{Generated, Opaque, Surrounded};
 use crate::verdict::Verdict;
@@ -62,7 +63,87 @@ macro_rules! system {
     };
 }
 
+/// Creates a [`GeneratedSystem`] for a standalone machine, from its file relative to the crate's root. It needs nothing of your crate.
+///
+/// It compiles the code of the machine once more, with stand-ins for your types and functions. If the crate has that code as a
+/// file, add `.exported_to("src/order.rs").assert_all_hold()`, which needs the feature `export`.
+///
+/// ```
+/// selvedge_engine::machine!("doc/order.life").assert_all_hold();
+/// ```
+#[macro_export]
+macro_rules! machine {
+    ($file:literal) => {{
+        #[allow(
+            warnings,
+            unused,
+            unreachable_pub,
+            missing_docs,
+            missing_debug_implementations,
+            clippy::all,
+            clippy::pedantic,
+            clippy::nursery,
+            clippy::restriction
+        )]
+        mod probed {
+            $crate::__private::probe::expand! { [$crate::__private::probe] file = $file }
+        }
+        $crate::GeneratedSystem::of_probe::<probed::__Probe>(
+            $file,
+            ::core::include_str!(::core::concat!(::core::env!("CARGO_MANIFEST_DIR"), "/", $file)),
+        )
+        .within(::core::env!("CARGO_MANIFEST_DIR"))
+    }};
+}
+
 impl GeneratedSystem {
+    /// The system of a standalone machine; [`machine!`](crate::machine) fills in the arguments.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn of_probe<P: Probe>(path: &'static str, text: &'static str) -> Self {
+        Self {
+            name: path,
+            root: "",
+            path,
+            text,
+            proofs: "",
+            store: "standalone",
+            make_subject: |system, commands| Ok(Opaque::new(Probed::new::<P>(system, commands))),
+            start_session: |input| {
+                Ok(Box::new(Session::start(input, Probed::new::<P>(&input.system, &input.commands))?))
+            },
+        }
+    }
+
+    /// Asserts that a file, relative to the crate's root, is what `selvedge export rust` writes for this machine. The other
+    /// assertions then are about that file.
+    ///
+    /// # Panics
+    /// If the file is missing, stale or edited, with the command that writes it again.
+    #[cfg(feature = "export")]
+    #[track_caller]
+    #[must_use = "this has not checked the machine: call `assert_all_hold`"]
+    pub fn exported_to(self, file: &str) -> Self {
+        let expected =
+            selvedge_standalone::export(self.path, self.text).unwrap_or_else(|problems| panic!("{problems}"));
+        let problem = match std::fs::read_to_string(Path::new(self.root).join(file)) {
+            // Git can check the file out with other line endings.
+            Ok(found) if found.lines().eq(expected.lines()) => return self,
+            Ok(found) => {
+                let line =
+                    found.lines().zip(expected.lines()).take_while(|(found, expected)| found == expected).count() + 1;
+                format!("{file}:{line}: this is not the code of `{}`, so no proof applies to it", self.path)
+            }
+            Err(error) => format!("cannot read `{file}`: {error}"),
+        };
+        panic!(
+            "{problem}\nhelp: make your edits in the declaration, and run this with Selvedge {}, in the root of the crate:\n    \
+             selvedge export rust {} --output {file}",
+            env!("CARGO_PKG_VERSION"),
+            self.path
+        )
+    }
+
     /// The system of a generated store; [`system!`](crate::system) fills in the arguments.
     #[must_use]
     pub const fn new<S: Store + 'static>(

@@ -19,6 +19,7 @@
 //! | feature | effect |
 //! |---|---|
 //! | `solver` (default) | adds proofs by induction, which use the program Z3 if it is installed |
+//! | `export` | adds the test that an exported file is up to date |
 //! | `shared-spec` | lets the macro and the checker share one build of the parser, so the first `cargo test` is faster |
 //! | `stateright` | adds the module `model` |
 //!
@@ -30,6 +31,7 @@
 //! | item | use |
 //! |---|---|
 //! | [`system!`], [`GeneratedSystem`] | the checks of a generated store, as assertions |
+//! | [`machine!`] | the same for a standalone machine |
 //! | [`CheckPlan`], [`Options`], [`Report`] | the same checks, with the result as a value |
 //! | `model` | a generated store as a model of stateright |
 //! | [`random_testing`] | generated code driven by random commands, beyond every bound |
@@ -57,6 +59,7 @@ mod memory;
 pub mod model;
 mod options;
 mod plan;
+mod probe;
 mod progress;
 pub mod random_testing;
 mod random_values;

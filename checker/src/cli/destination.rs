@@ -26,6 +26,24 @@ impl ResultDestination {
         }
     }
 
+    /// Does the same for exported Rust. It may be a `.rs` file that is new, or that an export has written.
+    pub(super) fn of_exported_rust(path: Option<&Path>, inputs: Vec<PathBuf>) -> Result<Self, CommandError> {
+        let Some(file) = path.filter(|path| SourceKind::of(path) == Some(SourceKind::Rust)) else {
+            return Self::of_result(path, inputs);
+        };
+        if file.symlink_metadata().is_ok()
+            && !fs::read_to_string(file).is_ok_and(|it| selvedge_standalone::is_exported(&it))
+        {
+            return Err(refusal(
+                "--output",
+                file,
+                "no export has written it",
+                "name another file, or delete this one first",
+            ));
+        }
+        Ok(Self::File(file.to_owned()))
+    }
+
     pub(super) fn write(&self, text: &str) -> Result<(), CommandError> {
         match self {
             Self::Stdout => output::print(text),

@@ -6,7 +6,7 @@ use super::output;
 use super::target::{CliTarget, Targets};
 use crate::conform;
 use clap::{Args, ValueEnum};
-use selvedge_engine::declaration::CommandError;
+use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::declaration::decode_text;
 use selvedge_report::verdict::Exit;
 use selvedge_spec::export::{self, Unexportable};
@@ -55,6 +55,8 @@ pub(super) struct ExportArgs {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum ExportFormat {
+    /// A machine as a Rust module that depends on nothing
+    Rust,
     /// The bounded system for SPIN
     Promela,
     /// The bounded system for rumur and `CMurphi`
@@ -103,13 +105,17 @@ pub(super) fn export(args: &ExportArgs, targets: Targets<'_>) -> Result<Exit, Co
         return Err(CommandError::usage(format!("{message}: export its declaration `{}`", target.declaration.path)));
     }
     let inputs = target.files().into_iter().chain(args.spec_rules.clone()).collect();
-    let destination = ResultDestination::of_result(args.output.as_deref(), inputs)?;
+    let destination = match args.format {
+        ExportFormat::Rust => ResultDestination::of_exported_rust(args.output.as_deref(), inputs)?,
+        _ => ResultDestination::of_result(args.output.as_deref(), inputs)?,
+    };
     if args.format.is_bounded() {
         target.derive_missing_bound(args.bound.as_deref());
     }
 
     let system = &*target.declaration.system.service();
     let text = match args.format {
+        ExportFormat::Rust => rust(&target.declaration)?,
         ExportFormat::Promela => bounded(args, &target, export::promela)?,
         ExportFormat::Murphi => bounded(args, &target, export::murphi)?,
         ExportFormat::Tla => bounded(args, &target, export::tla)?,
@@ -156,6 +162,10 @@ fn bounded(args: &ExportArgs, target: &CliTarget, write: Exporter) -> Result<Str
     let system = &target.declaration.system;
     let (bound, _) = target.declaration.bound(args.bound.as_deref())?;
     Ok(write(system, bound, !args.without_rules)?)
+}
+
+fn rust(declaration: &Declaration) -> Result<String, CommandError> {
+    selvedge_standalone::export(&declaration.path, &declaration.text).map_err(CommandError::usage)
 }
 
 fn sql(args: &ExportArgs, system: &System) -> Result<String, CommandError> {

@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 pub(super) struct InitArgs {
     /// The directory of the new crate, which also gives it its name; it must not exist yet, or be empty
     directory: PathBuf,
-    /// The lifecycle to begin with: `order`, `resource`, or `service` for a program that serves it over HTTP
+    /// The lifecycle to begin with: `order`, `resource`, `machine` for a library without dependencies, or `service` for a program that serves it over HTTP
     #[arg(long, value_name = "NAME")]
     template: Option<String>,
     /// The repository of Selvedge that the new crate depends on: a URL, or the directory of a clone; the one that this

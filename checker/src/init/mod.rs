@@ -17,8 +17,20 @@ pub struct Template {
     pub about: &'static str,
     declaration: &'static str,
     tests: &'static str,
-    /// The further files of a crate that has a program.
-    program: &'static [(&'static str, &'static str)],
+    kind: CrateKind,
+    /// Its files besides the declaration, the tests and the settings.
+    sources: &'static [(&'static str, &'static str)],
+}
+
+/// The ways in which a new crate uses its declaration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum CrateKind {
+    /// A library that calls the macro.
+    Library,
+    /// The same, with a program that serves it.
+    Service,
+    /// A library with an exported file, and no dependency.
+    Exported,
 }
 
 /// Every template; the first is the default.
@@ -28,14 +40,27 @@ pub const TEMPLATES: &[Template] = &[
         about: "orders that are placed, paid, and shipped or called off",
         declaration: include_str!("../../templates/order/lifecycle.life"),
         tests: include_str!("../../templates/order/tests.rs"),
-        program: &[],
+        kind: CrateKind::Library,
+        sources: &[("src/lib.rs", LIBRARY)],
     },
     Template {
         name: "resource",
         about: "a custom resource with generations, as a controller observes it",
         declaration: include_str!("../../templates/resource/lifecycle.life"),
         tests: include_str!("../../templates/resource/tests.rs"),
-        program: &[],
+        kind: CrateKind::Library,
+        sources: &[("src/lib.rs", LIBRARY)],
+    },
+    Template {
+        name: "machine",
+        about: "a decoder of frames, exported as Rust that depends on nothing",
+        declaration: include_str!("../../templates/machine/lifecycle.life"),
+        tests: include_str!("../../templates/machine/tests.rs"),
+        kind: CrateKind::Exported,
+        sources: &[
+            ("src/lib.rs", include_str!("../../templates/machine/lib.rs")),
+            ("src/machine.rs", include_str!("../../templates/machine/machine.rs")),
+        ],
     },
     // The code is a copy of `examples/tickets`, which the workspace builds and tests.
     Template {
@@ -43,7 +68,9 @@ pub const TEMPLATES: &[Template] = &[
         about: "an HTTP service that sells tickets for several tenants",
         declaration: include_str!("../../templates/service/lifecycle.life"),
         tests: include_str!("../../templates/service/tests.rs"),
-        program: &[
+        kind: CrateKind::Service,
+        sources: &[
+            ("src/lib.rs", LIBRARY),
             ("src/main.rs", include_str!("../../templates/service/main.rs")),
             ("src/credentials.rs", include_str!("../../templates/service/credentials.rs")),
             ("src/endpoint.rs", include_str!("../../templates/service/endpoint.rs")),
@@ -69,7 +96,7 @@ impl Template {
     /// Returns true if `cargo run` starts a service in the crate.
     #[must_use]
     pub fn is_service(&self) -> bool {
-        !self.program.is_empty()
+        self.kind == CrateKind::Service
     }
 
     /// The template of this name.
@@ -103,15 +130,14 @@ impl Template {
             imports::renamed(text, placeholder, &library).replace(placeholder, &library).replace("{package}", name)
         };
         let files = [
-            ("Cargo.toml", manifest(name, source, is_nested, self.is_service())),
+            ("Cargo.toml", manifest(name, source, is_nested, self.kind)),
             (".gitignore", if self.is_service() { "/target\n/*.db*\n" } else { "/target\n" }.to_owned()),
             ("rustfmt.toml", imports::RUSTFMT.to_owned()),
-            ("src/lib.rs", LIBRARY.to_owned()),
             ("src/lifecycle.life", self.declaration.to_owned()),
             ("tests/lifecycle.rs", rename(self.tests)),
         ];
-        let program = self.program.iter().map(|(path, text)| (*path, rename(text)));
-        files.into_iter().chain(program).map(|(path, text)| (PathBuf::from(path), text)).collect()
+        let sources = self.sources.iter().map(|(path, text)| (*path, rename(text)));
+        files.into_iter().chain(sources).map(|(path, text)| (PathBuf::from(path), text)).collect()
     }
 }
 
@@ -137,18 +163,18 @@ tracing-subscriber = { version = "0.3", default-features = false, features = ["f
 ureq = { version = "3", default-features = false, features = ["platform-verifier", "rustls-no-provider"] }
 "#;
 
-fn manifest(name: &str, source: &Source, is_nested: bool, is_service: bool) -> String {
-    let selvedge = source.dependency("runtime");
-    let engine = source.dependency_with("checker/engine", if is_service { None } else { Some("shared-spec") });
+fn manifest(name: &str, source: &Source, is_nested: bool, kind: CrateKind) -> String {
+    let engine = |feature| format!("selvedge-engine = {}\n", source.dependency_with("checker/engine", feature));
+    let runtime = format!("selvedge = {}\n", source.dependency("runtime"));
+    let [dependencies, for_tests] = match kind {
+        CrateKind::Library => [runtime, engine(Some("shared-spec"))],
+        CrateKind::Service => [
+            format!("{runtime}selvedge-http = {}\n{SERVICE_DEPENDENCIES}", source.dependency_with("http", Some("tls"))),
+            format!("{}selvedge-sql-schema = {}\n", engine(None), source.dependency("sql/schema")),
+        ],
+        CrateKind::Exported => [String::new(), engine(Some("export"))],
+    };
     let workspace = if is_nested { OWN_WORKSPACE } else { "" };
-
-    let mut for_service = String::new();
-    let mut for_its_tests = String::new();
-    if is_service {
-        for_service =
-            format!("selvedge-http = {}\n{SERVICE_DEPENDENCIES}", source.dependency_with("http", Some("tls")));
-        for_its_tests = format!("selvedge-sql-schema = {}\n", source.dependency("sql/schema"));
-    }
 
     format!(
         r#"[package]
@@ -157,12 +183,10 @@ version = "0.1.0"
 edition = "2024"
 
 [dependencies]
-selvedge = {selvedge}
-{for_service}
+{dependencies}
 # The model checker, which explores the generated code in a test. It uses the solver Z3 if that is installed.
 [dev-dependencies]
-selvedge-engine = {engine}
-{for_its_tests}
+{for_tests}
 # Dependencies compile faster without debug information. They do not change, so incremental builds would not pay.
 [profile.dev]
 debug = "line-tables-only"

@@ -28,8 +28,8 @@ fn every_template_is_sound() {
             let Ran { exit, out, err } = run_in(&krate, arguments);
             assert_eq!((exit, err.as_str()), (0, ""), "{}: {arguments:?}\n{out}", template.name);
         }
-        // The workspace builds the files of the service, and `.ci/release install` the crate itself.
-        if !template.is_service() {
+        // The workspace builds the files of these two, and `.ci/release install` the crates themselves.
+        if !["machine", "service"].contains(&template.name) {
             tested(&krate);
         }
     }
@@ -87,7 +87,7 @@ fn the_code_is_formatted_for_any_name() {
             for (path, text) in template.files(&letter.repeat(length), Path::new(ROOT)) {
                 if path.ends_with("rustfmt.toml") {
                     scratch.file("rustfmt.toml", text);
-                } else if path.extension().is_some_and(|extension| extension == "rs") {
+                } else if path.extension().is_some_and(|extension| extension == "rs") && !text.contains("@generated") {
                     texts.insert(text);
                 }
             }
@@ -95,7 +95,7 @@ fn the_code_is_formatted_for_any_name() {
     }
 
     // In one text, the files need one process, and rustfmt does not look for their modules.
-    let code = Vec::from_iter(texts).join("\n").replace("//!", "//");
+    let code = Vec::from_iter(texts).join("\n").replace("//!", "//").replace("#![", "#[");
     scratch.file("all.rs", &code);
     let formatted = Command::new("rustfmt")
         .args(["--edition", "2024", "--check", "--config-path"])

@@ -1,4 +1,4 @@
-//! The expansion of a checked declaration to Rust.
+//! The expansion of a checked declaration to Rust that uses the runtime. `selvedge-standalone` expands a standalone machine.
 //!
 //! Each emitted item has one function, which is called `expand_` and the name of the item. Its comment shows the Rust
 //! that it emits.
@@ -48,6 +48,9 @@ pub(crate) fn expand(
     narrow: Option<(&System, &Spans)>,
     runtime: &Runtime,
 ) -> TokenStream {
+    if stands_alone(system) {
+        return selvedge_standalone::expand(system, spans, narrow);
+    }
     let wide = expand_system(system, spans, runtime);
     match narrow.map(|(system, spans)| expand_system(system, spans, runtime)) {
         Some(narrow) if narrow.to_string() != wide.to_string() => {
@@ -55,6 +58,10 @@ pub(crate) fn expand(
         }
         _ => wide,
     }
+}
+
+fn stands_alone(system: &System) -> bool {
+    system.machine().is_some_and(|machine| machine.standalone.is_some())
 }
 
 fn expand_system(system: &System, spans: &Spans, runtime: &Runtime) -> TokenStream {

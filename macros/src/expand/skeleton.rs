@@ -1,17 +1,20 @@
 //! The expansion of a declaration with errors: its types only. Code that names them then causes no further errors.
 
-use crate::expand::expand_data;
 use crate::expand::exports::Module;
 use crate::expand::scope::{Runtime, Scope};
 use crate::expand::states::state_types::expand_state_types;
+use crate::expand::{expand_data, stands_alone};
 use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::ir::{Field, Name, System, TypeKind};
 use selvedge_spec::{NameSet, Spans};
 use std::collections::BTreeSet;
 
-/// Expands the data types and the states.
+/// Expands the data types and the states. Those of a standalone machine need a valid declaration, and are left out.
 pub(crate) fn expand_skeleton(system: &System, spans: &Spans, runtime: &Runtime) -> TokenStream {
+    if stands_alone(system) {
+        return TokenStream::new();
+    }
     let mut system = system.clone();
     if system.is_machine() {
         // Its inputs are rarely named, and would displace the states of the same names.

@@ -246,7 +246,10 @@ fn unused_types(context: &Context, system: &System, scope: &GlobalScope<'_>) {
     let added = context.service_types()..=context.service_types() + scope.state_types.len();
     let declared = named.iter().enumerate().filter(|(index, _)| !added.contains(index));
     for (decl, _) in context.types.iter().zip(declared).filter(|(_, (_, named))| !**named) {
-        if decl.is_rust_integer || matches!(decl.origin, TypeOrigin::Array) || is_in_signature(&decl.name) {
+        if decl.is_rust_integer
+            || matches!(decl.origin, TypeOrigin::Array | TypeOrigin::Borrowed(_) | TypeOrigin::Part(_))
+            || is_in_signature(&decl.name)
+        {
             continue;
         }
         let message = format!("nothing in the system names the type `{}`", decl.name);

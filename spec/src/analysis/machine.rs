@@ -16,10 +16,17 @@ pub(super) fn resolve(decl: &MachineDecl, system: &System, scope: &GlobalScope<'
         Some((EventId(event), ErrorId(system.errors.iter().position(|it| it.name.text == *error)?)))
     };
     let ids = (0..entity.fields.len()).map(FieldId);
-    let state_fields = ids.filter(|id| decl.owners(entity.field(*id).name.as_str()).is_some()).collect();
+    let state_fields = ids.clone().filter(|id| decl.owners(entity.field(*id).name.as_str()).is_some()).collect();
+    let owners = |id: FieldId| {
+        let field = decl.state_fields.iter().find(|it| it.name == entity.field(id).name.text)?;
+        Some((id, entity.state_ids().filter(|state| field.owners.contains(&entity.state(*state).name.text)).collect()))
+    };
     Machine {
         declares_key: decl.declares_key,
         state_fields,
+        owners: ids.filter_map(owners).collect(),
+        standalone: decl.standalone,
+        wording: decl.wording.clone(),
         seal: decl.seal.as_ref().map(|decl| seal(decl, entity)),
         calls: scope.rust_calls.take(),
         failures: decl.failures.iter().filter_map(failure).collect(),

@@ -35,6 +35,7 @@ mod rules;
 mod rust_types;
 mod scope;
 mod skipped_steps;
+mod standalone;
 mod state_names;
 mod supplied;
 mod tables;
@@ -54,6 +55,7 @@ pub(crate) use lemma::resolve_lemma;
 #[cfg(feature = "tools")]
 pub(crate) use overflow::{longest_list, stored_numbers};
 pub use ranges::Range;
+pub use standalone::obstacles_to_standing_alone;
 
 use crate::ast::{ActorDecl, Context};
 use crate::diagnostics::Sink;
@@ -131,8 +133,12 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
         supplied::check_requests(&service, &scope);
         isolation::check(context, &service, &scope);
     }
-    // With errors, the ids of the service may point outside it.
-    if is_expanded && (system.boundary.is_none() || sink.count() == 0) {
+    if system.machine().is_some_and(|machine| machine.standalone.is_some()) {
+        if sink.count() == 0 {
+            obstacles_to_standing_alone(&system).into_iter().for_each(|problem| scope.report(problem));
+        }
+    } else if is_expanded && (system.boundary.is_none() || sink.count() == 0) {
+        // With errors, the ids of the service may point outside it.
         let service = system.service();
         collisions::check(&service, &commands_by_entity(&service), &scope);
         traits::check(&service, &scope);

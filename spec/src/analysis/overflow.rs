@@ -264,6 +264,11 @@ impl WrittenNumber<'_> {
             return false;
         }
 
+        if let Some(problem) = super::standalone::part_outside_input(system, command, self.field, self.at) {
+            scope.report(problem);
+            return true;
+        }
+
         let mut printer = Printer::new(system).in_command(command);
         if let Some(Target::Each { entity, .. }) = self.also.map(|also| &also.target) {
             printer = printer.bind(*entity).1;

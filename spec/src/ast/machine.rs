@@ -1,12 +1,15 @@
 //! The parts of a machine that its translation to a context does not have.
 
+use crate::ir::{Standalone, Wording};
+
 /// A declaration in the short form. Its first command creates the row, and the others are its transitions.
 #[derive(Clone, Debug)]
 pub(crate) struct MachineDecl {
     /// False if the parser has added the key.
     pub(crate) declares_key: bool,
-    /// The fields of states that are never absent there, each with these states.
-    pub(crate) state_fields: Vec<(String, Vec<String>)>,
+    pub(crate) state_fields: Vec<StateFieldDecl>,
+    pub(crate) standalone: Option<Standalone>,
+    pub(crate) wording: Wording,
     /// Present after `#[sealed]`.
     pub(crate) seal: Option<SealDecl>,
     /// The names of the `eventually` rules without a written premise, which start when a machine is created.
@@ -15,6 +18,15 @@ pub(crate) struct MachineDecl {
     pub(crate) name_of_self: String,
     /// The events that stand for errors, each with its error.
     pub(crate) failures: Vec<(String, String)>,
+}
+
+/// A field that is declared in states.
+#[derive(Clone, Debug)]
+pub(crate) struct StateFieldDecl {
+    pub(crate) name: String,
+    pub(crate) owners: Vec<String>,
+    /// True if it is never absent in these states.
+    pub(crate) is_required: bool,
 }
 
 impl MachineDecl {
@@ -35,7 +47,7 @@ impl MachineDecl {
 
     /// Returns the states that have a field, if it is one that is never absent there.
     pub(crate) fn owners(&self, field: &str) -> Option<&[String]> {
-        self.state_fields.iter().find(|(name, _)| name == field).map(|(_, states)| &states[..])
+        self.state_fields.iter().find(|it| it.is_required && it.name == field).map(|it| &it.owners[..])
     }
 }
 

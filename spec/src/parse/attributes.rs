@@ -6,7 +6,7 @@ use super::rust_types::rust_path;
 use crate::ast::{Allow, Attributes, SealDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Name, SpanId};
+use crate::ir::{Name, SpanId, Standalone};
 use proc_macro2::Delimiter;
 use std::cell::Cell;
 
@@ -14,6 +14,7 @@ use std::cell::Cell;
 #[derive(Default)]
 pub(super) struct RustAttributes {
     pub(super) sealed: Option<(SpanId, SealDecl)>,
+    pub(super) standalone: Option<(SpanId, Standalone)>,
     pub(super) derives: Vec<Name>,
 }
 
@@ -29,8 +30,11 @@ impl RustAttributes {
 
     /// Reports the attributes that are left.
     pub(super) fn refuse(self, cursor: &Cursor<'_>) {
-        if let Some((at, _)) = self.sealed {
-            let problem = Diagnostic::new(Code::Syntax, at, "only a machine can be sealed");
+        let sealed = self.sealed.map(|(at, _)| (at, "only a machine can be sealed"));
+        for (at, message) in
+            sealed.into_iter().chain(self.standalone.map(|(at, _)| (at, "only a machine can stand alone")))
+        {
+            let problem = Diagnostic::new(Code::Syntax, at, message);
             cursor.parser().sink.add(problem.help("put the attribute before `machine`, or remove it"));
         }
         if let Some(path) = self.derives.first() {
@@ -49,7 +53,7 @@ pub(super) fn attributes(cursor: &mut Cursor<'_>) -> Parsed<Attributes> {
     Ok(attributes)
 }
 
-/// The same, `#[sealed]` and `#[derive(Trait, ...)]`.
+/// The same, `#[sealed]`, `#[standalone]` and `#[derive(Trait, ...)]`.
 pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttributes)> {
     let mut attributes = Attributes::default();
     let mut rust = RustAttributes::default();
@@ -71,6 +75,8 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
             // The old version of a migration may have it, and nobody can edit that. It has no effect.
         } else if let Some(at) = inside.take_word("sealed") {
             rust.sealed = Some((at, seal(&mut inside)?));
+        } else if let Some(at) = inside.take_word("standalone") {
+            rust.standalone = Some((at, standalone(&mut inside)?));
         } else if inside.take_word("derive").is_some() {
             let list = inside.group(Delimiter::Parenthesis, "`(` and the traits")?;
             for mut piece in Cursor::inside(cursor.parser(), &list).split(',') {
@@ -80,7 +86,7 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
         } else if inside.peek_word("cfg") || inside.peek_word("cfg_attr") {
             return Err(super::unsupported::configuration(inside.location()).into());
         } else {
-            return Err(inside.expected("`allow`, `derive`, `sealed` or documentation").into());
+            return Err(inside.expected("`allow`, `derive`, `sealed`, `standalone` or documentation").into());
         }
         inside.end("`]`")?;
     }
@@ -89,11 +95,20 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
 
 /// Nothing or `(serde)`, after `sealed`
 fn seal(cursor: &mut Cursor<'_>) -> Parsed<SealDecl> {
-    let Some(options) = cursor.take_group(Delimiter::Parenthesis) else { return Ok(SealDecl::default()) };
+    Ok(SealDecl { has_wire_form: take_option(cursor, "serde")?, ..SealDecl::default() })
+}
+
+/// Nothing or `(untyped)`, after `standalone`
+fn standalone(cursor: &mut Cursor<'_>) -> Parsed<Standalone> {
+    Ok(if take_option(cursor, "untyped")? { Standalone::Untyped } else { Standalone::Typed })
+}
+
+/// Consumes a word in parentheses. Returns false if no parentheses are next.
+fn take_option(cursor: &mut Cursor<'_>, word: &str) -> Parsed<bool> {
+    let Some(options) = cursor.take_group(Delimiter::Parenthesis) else { return Ok(false) };
     let mut inside = Cursor::inside(cursor.parser(), &options);
-    inside.word("serde")?;
-    inside.end("`)`")?;
-    Ok(SealDecl { has_wire_form: true, ..SealDecl::default() })
+    inside.word(word)?;
+    inside.end("`)`").map(|()| true)
 }
 
 fn push_doc_line(docs: &mut String, line: &str) {

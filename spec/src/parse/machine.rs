@@ -15,15 +15,17 @@ mod parts;
 mod rules;
 pub(super) mod state_data;
 pub(super) mod vocabulary;
+mod wording;
 
 use super::attributes::attributes;
 use super::cursor::Cursor;
 use super::recovery::is_punct;
 use super::transition::{refuse_dropped_inputs, refuse_unwritten_fields, transition};
-use super::{Parsed, Parser, bindings, command, entity, outside, types};
+use super::{Parsed, Parser, bindings, borrowed, command, entity, outside, types};
 use crate::ast::{AssignDecl, Attributes, Context, EntityDecl, FieldDecl, LetDecl, MachineDecl, SealDecl, ValueDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::ir::Wording;
 use crate::spelling::snake;
 use parts::{Parts, after_attributes};
 use proc_macro2::Delimiter;
@@ -41,13 +43,21 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context, seal: Opti
     context.name.text = snake(&entity.name.text);
 
     let name_of_self = rules::name_of_self(cursor.rest());
+    let bytes = wording::byte_literals(cursor.rest());
     let Parts { items, members, lets, transitions, checks, mut seal } = Parts::split(cursor, seal);
     outside::all_items(cursor, items, context);
 
     let before = parser.problems();
     let initial_values = all_members(members, &mut entity, &mut seal, parser);
+    let definitions = lets.iter().map(wording::written).collect();
+    borrowed::expect_inputs_of(&transitions, parser);
     parser.rust_calls.collecting(|| parser.parse_each(lets, definition));
-    let mut transitions = parser.parse_each(transitions, |piece| parser.locals.scoped(|| transition(piece, &entity)));
+    let parsed = parser.parse_each(transitions, |piece| {
+        let text = wording::written(piece);
+        parser.locals.scoped(|| transition(piece, &entity)).map(|it| ((it.name.at, text), it))
+    });
+    let (texts, mut transitions): (_, Vec<_>) = parsed.into_iter().unzip();
+    let rules = checks.iter().filter(|check| !check.has_keyword("bound")).map(wording::written).collect();
     refuse_dropped_inputs(&transitions, &entity, parser);
     refuse_unwritten_fields(&transitions, context, parser);
     parser.declare_integers(context);
@@ -60,10 +70,17 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context, seal: Opti
     let rules_from_creation = rules::all_checks(checks, &name_of_self, &entity, context);
     bindings::end_command(parser, parser.problems() == before);
 
-    let state_fields = parser.state_data.borrow().required_fields();
     context.entities.push(entity);
-    context.machine =
-        Some(MachineDecl { declares_key, state_fields, seal, rules_from_creation, name_of_self, failures });
+    context.machine = Some(MachineDecl {
+        declares_key,
+        state_fields: parser.state_data.borrow().declared_fields(),
+        standalone: parser.standalone.get(),
+        wording: Wording { transitions: texts, definitions, rules, bytes },
+        seal,
+        rules_from_creation,
+        name_of_self,
+        failures,
+    });
 }
 
 /// Adds the fields, states and groups to the entity. Returns the initial values.

@@ -26,6 +26,7 @@
 
 mod attributes;
 mod bindings;
+mod borrowed;
 mod bound;
 mod calls;
 mod command;
@@ -45,6 +46,7 @@ mod machine;
 mod methods;
 mod operand;
 mod outside;
+mod owned;
 mod pattern;
 mod recovery;
 mod rule;
@@ -61,7 +63,7 @@ mod wire;
 use crate::ast::{Context, Operand, TypeDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink, Spans};
-use crate::ir::{Name, PointerWidth, SpanId};
+use crate::ir::{Name, PointerWidth, SpanId, Standalone};
 use crate::name_map::{NameMap, NameSet};
 use crate::source::MAX_NESTING;
 use crate::spelling::nearest;
@@ -105,14 +107,19 @@ struct Parser<'a> {
     /// The names of all functions.
     functions: RefCell<NameSet>,
     rust_calls: rust_calls::RustCalls,
-    /// The types of arrays that have not been declared yet.
-    new_arrays: RefCell<Vec<TypeDecl>>,
+    /// The arrays and the borrowed types that have not been declared yet.
+    new_types: RefCell<Vec<TypeDecl>>,
+    standalone: Cell<Option<Standalone>>,
     pointer_width: PointerWidth,
     vocabulary: RefCell<machine::vocabulary::Vocabulary>,
     state_data: RefCell<machine::state_data::StateData>,
 }
 
 impl Parser<'_> {
+    fn stands_alone(&self) -> bool {
+        self.standalone.get().is_some()
+    }
+
     /// Runs `parse` one nesting level deeper. Returns an error if the limit is reached.
     fn nested<T>(&self, cursor: &mut Cursor<'_>, parse: impl FnOnce(&mut Cursor<'_>) -> Parsed<T>) -> Parsed<T> {
         if self.depth.get() >= MAX_NESTING {
@@ -180,7 +187,8 @@ pub(crate) fn parse(
         locals: locals::Locals::default(),
         functions: RefCell::default(),
         rust_calls: rust_calls::RustCalls::default(),
-        new_arrays: RefCell::default(),
+        new_types: RefCell::default(),
+        standalone: Cell::new(None),
         pointer_width,
         vocabulary: RefCell::default(),
         state_data: RefCell::default(),
@@ -239,7 +247,10 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
         return Err(cursor.expected("`context` or `machine`").into());
     }
     let name = if is_machine { cursor.name("a machine")? } else { context_name(cursor)? };
-    unsupported::refuse_generics(cursor, "machines")?;
+    if is_machine {
+        cursor.parser().standalone.set(rust.standalone.take().map(|(_, methods)| methods));
+    }
+    let parameters = owned::parameters(cursor)?;
     let version = match cursor.take_punct("@") {
         Some(_) => Some(cursor.text("a version in quotes")?),
         None => None,
@@ -256,7 +267,7 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
         let_uses: Vec::new(),
         actors: Vec::new(),
         supplied: Vec::new(),
-        types: Vec::new(),
+        types: parameters,
         entities: Vec::new(),
         tables: Vec::new(),
         errors: Vec::new(),

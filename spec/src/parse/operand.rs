@@ -5,7 +5,9 @@ use super::constructors::{built, numbered, record_value, take_constructor};
 use super::cursor::Cursor;
 use super::literal::constant;
 use super::recovery::is_punct;
-use super::{Parsed, Parser, bindings, command, condition, constant_types, control, methods, pattern, unsupported};
+use super::{
+    Parsed, Parser, bindings, borrowed, command, condition, constant_types, control, methods, pattern, unsupported,
+};
 use crate::ast::{ArithmeticDecl, BitOperator, CompoundForm, Constructor, LiteralDecl, Operand, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit};
@@ -185,6 +187,9 @@ fn with_methods(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
 fn primary(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Operand> {
     if let Some(named) = bindings::take_operand(cursor)? {
         return Ok(named);
+    }
+    if let Some(value) = borrowed::take_operand(cursor)? {
+        return Ok(value);
     }
     if let Some(value) = keyword_expression(cursor, at)? {
         return Ok(value);

@@ -1,7 +1,7 @@
 //! Calls of the author's Rust functions. The result of each becomes a further input of the transition.
 
 use super::cursor::Cursor;
-use super::{Parsed, Parser, unsupported};
+use super::{Parsed, Parser, borrowed, unsupported};
 use crate::ast::{
     AssignDecl, Attributes, CompoundForm, FieldDecl, Operand, ParameterDecl, RustCallDecl, ValueDecl, ValueType,
 };
@@ -75,7 +75,10 @@ pub(super) fn call(parser: &Parser<'_>, name: &Name, group: &Group) -> Parsed<Op
     let result =
         CallResult { input: input.clone(), function: function.clone(), ty: signature.map(|it| it.result.clone()) };
     calls.results.borrow_mut().get_or_insert_default().push(result);
-    let parameters = signature.map(|it| it.parameters.clone());
+    let mut parameters = signature.map(|it| it.parameters.clone());
+    for (parameter, argument) in parameters.iter_mut().flatten().zip(&arguments) {
+        borrowed::accept_argument(parameter, argument);
+    }
     Ok(CompoundForm::RustCall(RustCallDecl { input, function, parameters, arguments }).at(name.at))
 }
 

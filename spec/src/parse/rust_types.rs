@@ -59,7 +59,7 @@ impl Parser<'_> {
                 wire: None,
             };
             let kind = TypeDeclKind::Record((0..length).map(field).collect());
-            self.new_arrays.borrow_mut().push(TypeDecl {
+            self.new_types.borrow_mut().push(TypeDecl {
                 origin: TypeOrigin::Array,
                 ..TypeDecl::new(Attributes::default(), name.clone(), kind)
             });
@@ -67,9 +67,9 @@ impl Parser<'_> {
         TypeRef::Named(name)
     }
 
-    /// Declares the arrays that were noted, and a newtype with a range for each such integer.
+    /// Declares the types that were noted, and a newtype with a range for each such integer.
     pub(super) fn declare_integers(&self, context: &mut Context) {
-        context.types.append(&mut self.new_arrays.borrow_mut());
+        context.types.append(&mut self.new_types.borrow_mut());
         for name in self.new_integers.take() {
             let range = self.integer_range(&name.text);
             let range = range.map(|(low, high)| RangeDecl { at: name.at, low, high, is_duration: false });
@@ -88,6 +88,10 @@ pub(super) fn named_type(name: &str, at: SpanId) -> TypeRef {
 pub(super) fn rust_type(cursor: &mut Cursor<'_>, attributes: Attributes, context: &mut Context) -> Parsed<()> {
     let name = cursor.name("a type")?;
     cursor.punct("=")?;
+    if cursor.parser().stands_alone() {
+        context.types.push(super::owned::owned_type(cursor, attributes, name)?);
+        return Ok(());
+    }
     let path = rust_path(cursor)?;
 
     let mut declared = Vec::new();
@@ -139,7 +143,9 @@ pub(super) fn rust_path(cursor: &mut Cursor<'_>) -> Parsed<Name> {
 
     if !text.chars().all(|letter| letter.is_alphanumeric() || "_:<>,;()[]#".contains(letter)) {
         let problem = Diagnostic::new(Code::Syntax, at, "a field cannot have this Rust type");
-        return Err(problem.help("name an owned type; a typed row can `carry` any other value").into());
+        return Err(problem
+            .help("name an owned type; a state of a `#[standalone]` machine can own any other value")
+            .into());
     }
     Ok(Name { text, at })
 }
@@ -148,7 +154,9 @@ fn missing_example(path: &Name) -> Diagnostic {
     let help = match path.text.trim_start_matches("::") {
         "Uuid" => "write `uuid::Uuid`, or add its JSON after `like`",
         "Decimal" => "write `rust_decimal::Decimal`, or add its JSON after `like`",
-        _ => "add its JSON after `like`; a typed row can `carry` a value without JSON, such as a socket",
+        _ => {
+            "add its JSON after `like`; a state of a `#[standalone]` machine can own a value without JSON, such as a socket"
+        }
     };
     Diagnostic::new(Code::Syntax, path.at, format!("a check needs an example of `{path}`")).help(help)
 }

@@ -4,7 +4,7 @@ use super::attributes::attributes;
 use super::cursor::Cursor;
 use super::recovery::is_punct;
 use super::token::words_in;
-use super::{Parsed, Parser, command, condition, entity, operand, types};
+use super::{Parsed, Parser, borrowed, command, condition, entity, operand, types};
 use crate::ast::{
     AssignDecl, Attributes, ConditionDecl, Context, DueDecl, EffectDecl, EntityDecl, FieldDecl, FromStates, PathDecl,
 };
@@ -255,7 +255,10 @@ fn written_effects(cursor: &mut Cursor<'_>, transition: &Name) -> Parsed<Vec<Eff
             let help = "the next state follows `->`, and a field changes by `set { field = value }`";
             return Err(piece.expected("`set`, `clear`, `emit` or `reject`").help(help).into());
         }
-        effects.push(command::effect(&mut piece, &PathDecl::own_row(transition.at))?);
+        let effect = effects.push_mut(command::effect(&mut piece, &PathDecl::own_row(transition.at))?);
+        if let EffectDecl::Emit(_, _, values) = effect {
+            values.iter_mut().for_each(|value| borrowed::complete_value(value, piece.parser()));
+        }
         piece.finish()?;
     }
     Ok(effects)

@@ -5,7 +5,7 @@ use super::cursor::Cursor;
 use super::literal::{Quantity, quantity};
 use super::operand::MAX_LENGTH;
 use super::rust_types::named_type;
-use super::{Parsed, Parser, operand, unsupported};
+use super::{Parsed, Parser, borrowed, operand, unsupported};
 use crate::ast::{
     Attributes, FieldDecl, LiteralDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef, nth_field,
 };
@@ -82,6 +82,9 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
             let Some(_) = inside.take_punct(";") else { return Ok(TypeRef::List(Box::new(element))) };
             Ok(inside.parser().array_type(&element, array_length(inside)?, at))
         });
+    }
+    if let Some(borrowed) = borrowed::take_type(cursor)? {
+        return Ok(borrowed);
     }
     unsupported::refuse_type(cursor)?;
 
@@ -301,7 +304,8 @@ pub(super) fn event(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<P
     let is_unordered = cursor.take_word("unordered").is_some();
     let is_internal = is_internal || cursor.take_word("internal").is_some();
 
-    let fields = payload_fields(cursor, &name)?;
+    let mut fields = payload_fields(cursor, &name)?;
+    fields.iter_mut().for_each(borrowed::accept_parts);
     Ok(PayloadDecl { attributes, name, is_internal, is_unordered, fields })
 }
 

@@ -131,7 +131,7 @@ pub(super) fn refuse_generics(cursor: &Cursor<'_>, items: &str) -> Parsed<()> {
     if !cursor.peek().is_some_and(|token| is_punct(token, '<')) {
         return Ok(());
     }
-    let help = "name each type; a machine can carry a value of any other, with `new_with`";
+    let help = "name each type; only a `#[standalone]` machine can have type parameters";
     Err(refusal(cursor.location(), &format!("generic {items} are"), help).into())
 }
 
@@ -171,14 +171,15 @@ pub(super) fn refuse_type(cursor: &Cursor<'_>) -> Parsed<()> {
     let (what, help) = match cursor.peek() {
         Some(token) if is_punct(token, '&') => (
             "references are",
-            "name the owned type, such as `Vec<T>` or `String`; a machine can carry a borrowed value with `new_with`",
+            "name the owned type, such as `Vec<T>` or `String`; an input of a `#[standalone]` machine can be `&[u8]` or `&str`",
         ),
         Some(TokenTree::Group(it)) if it.delimiter() == Delimiter::Parenthesis => {
             ("the types of tuples are", "declare a `record`")
         }
-        Some(TokenTree::Ident(word)) if word == "dyn" || word == "impl" => {
-            ("traits as types are", "a machine can carry such a value with `new_with`")
-        }
+        Some(TokenTree::Ident(word)) if word == "dyn" || word == "impl" => (
+            "traits as types are",
+            "a state of a `#[standalone]` machine can own such a value, after `type Name = Box<dyn Trait>;`",
+        ),
         _ => return Ok(()),
     };
     Err(refusal(cursor.location(), what, help).into())

@@ -8,6 +8,7 @@ mod proposals;
 mod queries;
 mod rust_forms;
 mod several;
+mod standalone;
 mod time;
 mod together;
 

@@ -1,5 +1,6 @@
-//! The pump, implemented with other libraries.
+//! The pump with other libraries, and a chunked decoder by hand.
 
+pub(crate) mod chunked;
 pub(crate) mod rust_fsm;
 pub(crate) mod smlang;
 pub(crate) mod statig;

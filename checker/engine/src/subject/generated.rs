@@ -233,7 +233,7 @@ impl<S: Store + 'static> Subject for Generated<S> {
 }
 
 /// Calls generated code; a panic becomes an error with its message.
-fn catch_panic<T>(call: impl FnOnce() -> T) -> Result<T, String> {
+pub(crate) fn catch_panic<T>(call: impl FnOnce() -> T) -> Result<T, String> {
     catch_unwind(AssertUnwindSafe(call))
         .map_err(|panic| format!("the generated code panicked: {}", panic_text(&*panic)))
 }

@@ -11,6 +11,7 @@ mod settled;
 mod surrounded;
 
 pub use generated::Generated;
+pub(crate) use generated::catch_panic;
 pub use interpreted::Interpreted;
 pub use opaque::Opaque;
 pub(crate) use opaque::OpaqueWorld;

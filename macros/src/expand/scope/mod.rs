@@ -2,9 +2,7 @@
 
 mod added_names;
 mod clock;
-mod docs;
 mod features;
-mod ident;
 mod modules;
 mod ordered_types;
 mod rust_names;
@@ -12,11 +10,10 @@ mod sealing;
 
 pub(crate) use added_names::AddedNames;
 pub(crate) use clock::Now;
-pub(crate) use docs::{Docs, code, docs, docs_or, list_names};
 pub(crate) use features::Feature;
-pub(crate) use ident::could_be_variable;
+pub(crate) use selvedge_standalone::docs::{Docs, code, docs, docs_or, list_names};
+pub(crate) use selvedge_standalone::ident::could_be_variable;
 
-use ident::identifier;
 use ordered_types::ordered_types;
 use proc_macro2::{Ident, Span, TokenStream, TokenTree};
 use quote::{ToTokens, quote, quote_spanned};
@@ -25,6 +22,7 @@ use selvedge_spec::ir::Payload;
 use selvedge_spec::ir::TypeOrigin;
 use selvedge_spec::ir::{Command, Entity, Field, Name, Outcome, SpanId, System, Type, TypeId, TypeKind};
 use selvedge_spec::spelling::{pascal, snake};
+use selvedge_standalone::ident::identifier;
 use std::collections::BTreeSet;
 
 /// The runtime crate.

@@ -17,6 +17,23 @@ pub enum TypeOrigin {
     Enum(Vec<VariantData>),
     /// The enum in the first field of such a record.
     Tag,
+    /// A borrowed input: a record of its `content`, which can only be copied, and its `len`.
+    Borrowed(Slice),
+    /// A part of such an input: a record of its `content`, the `start` and the `len` of the part, and the length `after` it.
+    Part(Slice),
+    /// A Rust type whose values a standalone machine owns. They can only be moved.
+    Owned,
+    /// A type parameter of such a machine, whose values are like those.
+    Parameter,
+}
+
+/// A borrowed type.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Slice {
+    /// `&[u8]`
+    Bytes,
+    /// `&str`
+    Text,
 }
 
 impl TypeOrigin {
@@ -31,6 +48,22 @@ impl System {
     #[must_use]
     pub fn origin(&self, ty: &Type) -> Option<&TypeOrigin> {
         if let Type::Named(id) = ty { Some(&self.type_def(*id).origin) } else { None }
+    }
+
+    /// Returns true for a type whose values can only be moved.
+    #[must_use]
+    pub fn is_owned(&self, ty: &Type) -> bool {
+        matches!(self.origin(ty), Some(TypeOrigin::Owned | TypeOrigin::Parameter))
+    }
+
+    /// Returns the Rust type of a borrowed input, or of a part of one.
+    #[must_use]
+    pub fn slice(&self, ty: &Type) -> Option<Slice> {
+        if let Some(TypeOrigin::Borrowed(slice) | TypeOrigin::Part(slice)) = self.origin(ty) {
+            Some(*slice)
+        } else {
+            None
+        }
     }
 
     /// Returns the value with the least content: zero, empty, or absent wherever the type allows that.

@@ -1,8 +1,8 @@
 //! The two forms of a declaration: `context` and `machine`.
 
 use super::{CommandId, ErrorId, EventId, Expr, Field, Name, Outcome, ValueExpr};
-use super::{FieldId, Slot, StateId, System};
-use std::collections::BTreeSet;
+use super::{FieldId, Slot, SpanId, StateId, System};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The form in which a declaration is written.
 #[derive(Clone, Debug)]
@@ -20,12 +20,40 @@ pub struct Machine {
     pub declares_key: bool,
     /// The fields that are declared in states, and are never absent there.
     pub state_fields: BTreeSet<FieldId>,
+    /// The states that have a field, for each field that is declared in states.
+    pub owners: BTreeMap<FieldId, BTreeSet<StateId>>,
+    /// Present after `#[standalone]`.
+    pub standalone: Option<Standalone>,
+    /// Its parts as their author wrote them.
+    pub wording: Wording,
     /// Present after `#[sealed]`.
     pub seal: Option<Seal>,
     /// The calls of the author's Rust functions, in the order of their evaluation.
     pub calls: Vec<RustCall>,
     /// The errors with which transitions change the machine. To a store, such a step succeeds and emits the event.
     pub failures: Vec<(EventId, ErrorId)>,
+}
+
+/// The methods of a machine whose Rust needs no runtime.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standalone {
+    /// `#[standalone]`: those of typed states, and those that change it in place.
+    Typed,
+    /// `#[standalone(untyped)]`: only the latter.
+    Untyped,
+}
+
+/// The parts of a machine that generated code quotes, each on one line.
+#[derive(Clone, Debug, Default)]
+pub struct Wording {
+    /// The transitions, by the location of the name of their outcome.
+    pub transitions: BTreeMap<SpanId, String>,
+    /// The `let`s.
+    pub definitions: Vec<String>,
+    /// The rules.
+    pub rules: Vec<String>,
+    /// The numbers that are written as a byte, such as `b'a'`.
+    pub bytes: BTreeSet<u8>,
 }
 
 /// A place at which a transition calls a Rust function. Its result is an input of the command, so a check tries every value. A step
@@ -56,6 +84,12 @@ pub struct Argument {
 }
 
 impl Machine {
+    /// Returns true if a field is declared in a state.
+    #[must_use]
+    pub fn is_field_of(&self, state: StateId, field: FieldId) -> bool {
+        self.owners.get(&field).is_some_and(|states| states.contains(&state))
+    }
+
     /// Returns true if an input of a command is the result of a Rust function.
     #[must_use]
     pub fn is_result(&self, command: CommandId, input: usize) -> bool {

@@ -8,7 +8,7 @@
 //!
 //! The first two lines make `len` present just in `Body`, so the test that the third adds changes no result.
 
-use crate::ast::{AssignDecl, ConditionDecl, EntityDecl, FieldDecl, FromStates, PathDecl, ValueDecl};
+use crate::ast::{AssignDecl, ConditionDecl, EntityDecl, FieldDecl, FromStates, PathDecl, StateFieldDecl, ValueDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{Name, SpanId};
@@ -117,10 +117,13 @@ impl StateData {
         }
     }
 
-    /// Lists the fields that are never absent in their states, each with these states.
-    pub(super) fn required_fields(&self) -> Vec<(String, Vec<String>)> {
-        let required = self.fields.iter().filter(|field| field.is_required);
-        required.map(|field| (field.name.text.clone(), field.owners.names().map(str::to_owned).collect())).collect()
+    pub(super) fn declared_fields(&self) -> Vec<StateFieldDecl> {
+        let declared = |field: &StateField| StateFieldDecl {
+            name: field.name.text.clone(),
+            owners: field.owners.names().map(str::to_owned).collect(),
+            is_required: field.is_required,
+        };
+        self.fields.iter().map(declared).collect()
     }
 
     /// Returns the assignment of a field in a new machine, if the initial state needs one. One without a value takes an input.

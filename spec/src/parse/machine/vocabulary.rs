@@ -7,9 +7,10 @@ use super::parts::after_attributes;
 use crate::ast::{EntityDecl, FieldDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::Name;
+use crate::ir::{Name, Slice};
 use crate::name_map::{NameMap, NameSet};
 use crate::parse::bindings::is_reserved;
+use crate::parse::borrowed::slice_of;
 use crate::parse::cursor::{Cursor, without_raw};
 use crate::parse::recovery::is_punct;
 use crate::parse::token::words_in;
@@ -35,6 +36,8 @@ pub(in crate::parse) struct Vocabulary {
     earlier_words: NameMap<BTreeSet<String>>,
     /// The inputs of that transition which need no `input.`.
     pub(in crate::parse) bare_inputs: NameSet,
+    /// Its inputs that are borrowed.
+    pub(in crate::parse) borrowed_inputs: Vec<(String, Slice)>,
     /// The row that stands for `self` in that rule.
     pub(in crate::parse) name_of_self: Option<String>,
 }
@@ -108,6 +111,8 @@ impl Parser<'_> {
             |name: &str| is_reserved(name) && name != "first" && !(is_machine && matches!(name, "present" | "absent"));
         let is_free = |name: &&str| !is_keyword(name) && !others.iter().any(|words| words.contains(name));
         vocabulary.bare_inputs = inputs.iter().map(|input| input.name.as_str()).filter(is_free).collect();
+        vocabulary.borrowed_inputs =
+            inputs.iter().filter_map(|input| Some((input.name.text.clone(), slice_of(&input.ty)?))).collect();
         vocabulary.words = words_in(&tokens).into_iter().collect();
         vocabulary.name_of_self = None;
     }

@@ -12,12 +12,14 @@ const KEYWORDS: [&str; 53] = [
 ];
 
 /// Returns true unless a name is written as Rust writes types.
-pub(crate) fn could_be_variable(ident: &Ident) -> bool {
+#[must_use]
+pub fn could_be_variable(ident: &Ident) -> bool {
     !ident.to_string().starts_with(char::is_uppercase)
 }
 
 /// Makes an identifier. A keyword becomes a raw identifier, or gets a `_` where Rust has no raw form.
-pub(crate) fn identifier(text: &str, span: Span) -> Ident {
+#[must_use]
+pub fn identifier(text: &str, span: Span) -> Ident {
     if text.is_empty() {
         return Ident::new("__", span);
     }

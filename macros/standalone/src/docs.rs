@@ -8,7 +8,8 @@ use selvedge_spec::spelling::enumeration;
 ///
 /// It appends its tokens directly to the stream that it is put into: a `TokenStream` of its own would cost a call to
 /// the compiler for every item.
-pub(crate) struct Docs(Vec<String>);
+#[derive(Debug)]
+pub struct Docs(Vec<String>);
 
 impl ToTokens for Docs {
     fn to_tokens(&self, tokens: &mut TokenStream) {
@@ -20,7 +21,8 @@ impl ToTokens for Docs {
 }
 
 /// Joins the documentation from the declaration with a description of the emitted item.
-pub(crate) fn docs(declared: &str, description: &str) -> Docs {
+#[must_use]
+pub fn docs(declared: &str, description: &str) -> Docs {
     let separator = if declared.is_empty() || description.is_empty() { None } else { Some("") };
     let lines = declared.lines().chain(separator).chain(description.lines());
     let indented =
@@ -29,18 +31,21 @@ pub(crate) fn docs(declared: &str, description: &str) -> Docs {
 }
 
 /// The documentation from the declaration, or the description if there is none.
-pub(crate) fn docs_or(declared: &str, description: &str) -> Docs {
+#[must_use]
+pub fn docs_or(declared: &str, description: &str) -> Docs {
     docs(declared, if declared.is_empty() { description } else { "" })
 }
 
 /// Lists names in backquotes: "`A`", "`A` and `B`", "`A`, `B` and `C`".
-pub(crate) fn list_names<'n>(names: impl IntoIterator<Item = &'n str>) -> String {
+#[must_use]
+pub fn list_names<'n>(names: impl IntoIterator<Item = &'n str>) -> String {
     let names: Vec<_> = names.into_iter().map(|name| format!("`{name}`")).collect();
     if names.is_empty() { "none".to_owned() } else { enumeration(&names, "and") }
 }
 
 /// Formats any text as code in Markdown.
-pub(crate) fn code(text: &str) -> String {
+#[must_use]
+pub fn code(text: &str) -> String {
     let mut fence = "`".to_owned();
     while text.contains(&fence) {
         fence.push('`');

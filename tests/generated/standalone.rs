@@ -1,0 +1,128 @@
+//! Standalone machines with the types and the functions of a program. `checker/tests/standalone` compares their logic with the
+//! interpreter.
+
+use std::cell::Cell;
+use std::rc::Rc;
+use std::time::Duration;
+
+selvedge::lifecycle!(file = "generated/tunnel.life");
+
+/// It has no trait at all.
+pub struct Key(u8);
+
+fn is_weak(key: &Key) -> bool {
+    key.0 == 0
+}
+
+fn line_end(bytes: &[u8]) -> Option<usize> {
+    bytes.iter().position(|byte| *byte == b'\n')
+}
+
+/// Counts how often it is dropped.
+struct Socket(Rc<Cell<u8>>);
+
+impl Drop for Socket {
+    fn drop(&mut self) {
+        self.0.set(self.0.get() + 1);
+    }
+}
+
+fn secured<S>(socket: S) -> AnyTunnel<S> {
+    Tunnel::new().dial(socket, Duration::ZERO).secure(Key(7)).unwrap().into_any()
+}
+
+#[test]
+fn an_event_has_a_part_of_the_input_itself() {
+    let input = b"skip\nhello";
+    let mut tunnel = secured(());
+    let allocations = allocation_counter::measure(|| {
+        let Ok(Some(TunnelEvent::Data { bytes: rest })) = tunnel.receive(input) else { panic!("a line ends") };
+        assert!(std::ptr::eq(rest, &raw const input[5..]));
+
+        tunnel.announce(3).unwrap();
+        let Ok(Some(TunnelEvent::Data { bytes })) = tunnel.receive(rest) else { panic!("a frame is open") };
+        assert!(std::ptr::eq(bytes, &raw const input[5..8]));
+    });
+    assert_eq!((tunnel.frames(), allocations.count_total), (1, 0));
+    assert!(matches!(tunnel.note("hi"), Ok(Some(TunnelEvent::Note { text: "hi" }))));
+}
+
+#[test]
+fn an_owned_value_moves_through_the_states_and_is_dropped_once() {
+    let drops = Rc::new(Cell::new(0));
+    let mut tunnel = secured(Socket(drops.clone()));
+    tunnel.announce(1).unwrap();
+    assert!(tunnel.announce(1).is_err());
+    assert!(matches!(tunnel.state(), TunnelState::Frame(Frame { key: Key(7), left: 1, .. })));
+    assert_eq!(format!("{:?}", tunnel.state()), "Frame { left: 1, .. }");
+
+    let Ok(Some(TunnelEvent::Released { socket, key })) = tunnel.close() else { panic!("it is open") };
+    assert_eq!((key.0, drops.get(), tunnel.state().name()), (7, 0, "Idle"));
+    drop(socket);
+    assert_eq!(drops.get(), 1);
+}
+
+#[test]
+fn a_rejected_typed_machine_keeps_its_value() {
+    let rejected = Tunnel::new().dial("socket", Duration::ZERO).secure(Key(0)).unwrap_err();
+    assert_eq!((rejected.error, rejected.subject.state().socket), (TunnelError::WeakKey, "socket"));
+
+    let TypedTunnel::Header(header) = secured("socket").into_typed() else { panic!("it is secured") };
+    assert_eq!(header.announce(0).unwrap_err().error.to_string(), "`announce` is refused in state `Header`");
+}
+
+/// The instant of a program.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Ticks(u32);
+
+impl From<Ticks> for Timestamp {
+    fn from(ticks: Ticks) -> Self {
+        Self::from_millis(i64::from(ticks.0) * 10)
+    }
+}
+
+#[test]
+fn a_timer_runs_on_the_clock_of_the_caller() {
+    let drops = Rc::new(Cell::new(0));
+    let mut tunnel = Tunnel::new().dial(Socket(drops.clone()), Ticks(100)).into_any();
+    assert_eq!(tunnel.next_deadline().map(Duration::from), Some(Duration::from_secs(6)));
+
+    assert!(tunnel.handle_timeout(Duration::from_micros(5_999_999)).is_none());
+    assert_eq!(tunnel.state().name(), "Dialing");
+    assert!(tunnel.handle_timeout(Ticks(600)).is_none());
+    assert_eq!((tunnel.state().name(), tunnel.next_deadline(), drops.get()), ("Idle", None, 1));
+}
+
+mod crowded {
+    selvedge::lifecycle! {
+        #[standalone]
+        #[sealed]
+        machine Lexer {
+            enum Fields { Few, Many }
+            error Refused;
+            event Token { state: Fields, output: String }
+            state: u8 = 0;
+            carried: bool = false;
+            states initial None, String { text: String = "" }, Rejected, final Ok, final T;
+
+            r#type(state: Fields, output: String): None -> String => emit Token { state, output };
+            prepare(machine: u8): String -> Rejected => set { state = machine };
+            commit: Rejected -> Ok when self.state > 0;
+            commit: Rejected -> T when self.carried;
+            commit: Rejected => reject Refused;
+            name(carried): String;
+        }
+    }
+}
+
+#[test]
+fn generated_names_give_way_and_declared_ones_hide_no_prelude() {
+    use crowded::{Fields, Lexer, LexerError, LexerEvent, LexerState, LexerString};
+
+    let (lexer, token): (Lexer<LexerString>, _) = Lexer::new().r#type(Fields::Few, "a".to_owned());
+    assert_eq!(token, LexerEvent::Token { state: Fields::Few, output: "a".to_owned() });
+    let mut lexer = lexer.prepare(0).into_any();
+    assert_eq!(lexer.commit(), Err(LexerError::Refused));
+    assert!(matches!(lexer.prepare(1), Err(LexerError::Refused_ { .. })));
+    assert_eq!((lexer.state(), lexer.get_state()), (&LexerState::Rejected, 0));
+}
