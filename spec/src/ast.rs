@@ -109,6 +109,8 @@ pub(crate) struct WireSetting {
 pub(crate) struct ConstDecl {
     pub(crate) attributes: Attributes,
     pub(crate) name: Name,
+    /// Its type, or that of its elements, if it is written and is an integer type of Rust.
+    pub(crate) integer_type: Option<Name>,
     pub(crate) value: Operand,
 }
 

@@ -65,7 +65,8 @@ pub(crate) fn base_type(word: &str) -> Option<Advice> {
             explain("count in a smaller unit, as an `Int`; `type Name = f64;` declares a fraction that is only copied")
         }
         "bool" | "boolean" => write("Bool", "write `Bool`"),
-        "str" | "string" | "text" | "char" | "varchar" | "uuid" => write("String", "write `String`"),
+        "str" | "string" | "text" | "varchar" | "uuid" => write("String", "write `String`"),
+        "char" => write("String", "write `String`, or `u32` for a code point"),
         "date" | "datetime" | "time" | "timestamp" | "timestamptz" | "instant" | "systemtime" => {
             write("Timestamp", "write `Timestamp`")
         }

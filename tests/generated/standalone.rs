@@ -98,6 +98,9 @@ mod crowded {
         #[standalone]
         #[sealed]
         machine Lexer {
+            const S: u8 = 3 * 4;
+            const Some: i8 = -1;
+            const MOST: usize = usize::MAX;
             enum Fields { Few, Many }
             error Refused;
             event Token { state: Fields, output: String }
@@ -125,4 +128,89 @@ fn generated_names_give_way_and_declared_ones_hide_no_prelude() {
     assert_eq!(lexer.commit(), Err(LexerError::Refused));
     assert!(matches!(lexer.prepare(1), Err(LexerError::Refused_ { .. })));
     assert_eq!((lexer.state(), lexer.get_state()), (&LexerState::Rejected, 0));
+}
+
+#[test]
+fn constants_with_a_type_are_those_of_the_module() {
+    assert_eq!((crowded::S, crowded::Some_, crowded::MOST), (12_u8, -1_i8, usize::MAX));
+}
+
+#[test]
+fn a_machine_without_inputs_has_a_default() {
+    let tunnel: AnyTunnel<()> = Tunnel::default().into_any();
+    assert_eq!(tunnel.state().name(), "Idle");
+}
+
+mod log {
+    use std::cell::Cell;
+
+    pub struct Entry;
+
+    thread_local!(pub(super) static COUNTER: Cell<u8> = const { Cell::new(0) });
+
+    /// Returns another number for each call.
+    fn nonce(base: u8) -> u8 {
+        base + COUNTER.replace(COUNTER.get() + 1)
+    }
+
+    pub mod raft {
+        use super::nonce;
+
+        selvedge::lifecycle! {
+            #[standalone]
+            machine Raft {
+                fn nonce(base: u8) -> u8;
+                event Sent { number: u8 }
+                commit: u8 = 0;
+                states initial final Leader;
+
+                let fresh = match base { Some(base) => nonce(base), None => 0 };
+                by_pattern(base: Option<u8>): Leader when let Some(it) = base
+                    => set { commit = nonce(it) }, emit Sent { number: nonce(it) };
+                by_let(base: Option<u8>): Leader => set { commit = fresh }, emit Sent { number: fresh };
+                by_two(first: Option<u8>, second: Option<u8>): Leader
+                    => set { commit = if let Some(it) = first { nonce(it) } else { 0 } },
+                    emit Sent { number: if let Some(it) = second { nonce(it) } else { 0 } };
+            }
+        }
+    }
+
+    selvedge::lifecycle! {
+        #[standalone(untyped)]
+        machine Holder<Item> {
+            type Name = String;
+            type Entries = Vec<(Entry, [Item; 2], &'static str)>;
+            type Source = Box<dyn Iterator<Item = Option<std::rc::Rc<Entry>>> + 'static>;
+            states initial final Empty, Full { name: Name, entries: Entries, source: Source };
+            fill(name, entries, source): Empty -> Full;
+            clear: Full -> Empty;
+        }
+    }
+}
+
+#[test]
+fn calls_are_equal_if_their_names_come_from_the_same_patterns() {
+    use log::raft::{Raft, RaftEvent};
+
+    let mut raft = Raft::new().into_any();
+    assert_eq!((raft.by_pattern(Some(10)), raft.commit()), (Ok(Some(RaftEvent::Sent { number: 10 })), 10));
+    assert_eq!((raft.by_let(Some(20)), raft.commit()), (Ok(Some(RaftEvent::Sent { number: 21 })), 21));
+    assert_eq!((raft.by_two(Some(30), Some(40)), raft.commit()), (Ok(Some(RaftEvent::Sent { number: 43 })), 32));
+    assert_eq!(log::COUNTER.take(), 4);
+}
+
+#[test]
+fn a_step_commits_although_a_field_has_that_name() {
+    let mut raft = log::raft::Raft::new().into_any();
+    let mut step = raft.prepare();
+    step.by_let(Some(7)).unwrap();
+    step.commit();
+    assert_eq!((raft.commit(), log::COUNTER.take()), (7, 1));
+}
+
+#[test]
+fn the_names_in_an_owned_type_are_those_around_the_machine() {
+    let mut holder = log::AnyHolder::<u8>::new();
+    holder.fill("a".to_owned(), vec![(log::Entry, [1, 2], "b")], Box::new(std::iter::empty())).unwrap();
+    assert!(matches!(holder.state(), log::HolderState::Full(full) if full.name == "a" && full.entries[0].1 == [1, 2]));
 }

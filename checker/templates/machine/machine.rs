@@ -71,6 +71,7 @@ impl<S: core::fmt::Debug, T> core::fmt::Debug for Frames<S, T> {
 
 /// The state of an [`AnyFrames`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[repr(u8)]
 pub enum FramesState {
     Start,
     Length(Length),
@@ -257,6 +258,12 @@ impl<T> Frames<Start, T> {
     /// Creates one that carries a value through its transitions.
     pub const fn new_with(carried: T) -> Self {
         machine(Start, Fields {}, carried)
+    }
+}
+
+impl Default for Frames<Start> {
+    fn default() -> Self {
+        Self::new()
     }
 }
 

@@ -35,13 +35,14 @@ pub fn expand(system: &System, spans: &Spans, narrow: Option<(&System, &Spans)>)
 pub(crate) fn items(system: &System, spans: &Spans, narrow: Option<(&System, &Spans)>) -> Vec<TokenStream> {
     let scope = Scope::new(system, spans);
     let mut all = items::all(&scope);
-    let wide = methods::all(&scope);
+    let by_width = |scope: &Scope<'_>| [items::constants(scope), methods::all(scope)].concat();
+    let wide = by_width(&scope);
     let Some((system, spans)) = narrow else {
         all.extend(wide);
         return all;
     };
 
-    let narrow = methods::all(&Scope::new(system, spans));
+    let narrow = by_width(&Scope::new(system, spans));
     let [wide_texts, narrow_texts] =
         [&wide, &narrow].map(|items| items.iter().map(ToString::to_string).collect::<BTreeSet<_>>());
     for item in wide {

@@ -1,15 +1,20 @@
 //! The short form in the analysis: its facts, its one check, and its words in messages.
 
 use super::scope::GlobalScope;
-use crate::ast::{FromStates, MachineDecl, SealDecl};
+use crate::ast::{ConstDecl, FromStates, LiteralDecl, MachineDecl, Operand, SealDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Entity, FieldId, Machine, Name, Seal, Slot, Sources, System};
+use crate::ir::{Entity, FieldId, IntegerConstant, Machine, Name, Seal, Slot, Sources, System};
 use crate::ir::{ErrorId, EventId};
 use std::collections::BTreeSet;
 
 /// Resolves the names of fields in the parts that only a machine has.
-pub(super) fn resolve(decl: &MachineDecl, system: &System, scope: &GlobalScope<'_>) -> Machine {
+pub(super) fn resolve(
+    decl: &MachineDecl,
+    constants: &[ConstDecl],
+    system: &System,
+    scope: &GlobalScope<'_>,
+) -> Machine {
     let entity = &system.entities[0];
     let failure = |(event, error): &(String, String)| {
         let event = system.events.iter().position(|it| it.name.text == *event)?;
@@ -26,11 +31,18 @@ pub(super) fn resolve(decl: &MachineDecl, system: &System, scope: &GlobalScope<'
         state_fields,
         owners: ids.filter_map(owners).collect(),
         standalone: decl.standalone,
+        constants: constants.iter().filter_map(integer_constant).collect(),
         wording: decl.wording.clone(),
         seal: decl.seal.as_ref().map(|decl| seal(decl, entity)),
         calls: scope.rust_calls.take(),
         failures: decl.failures.iter().filter_map(failure).collect(),
     }
+}
+
+fn integer_constant(decl: &ConstDecl) -> Option<IntegerConstant> {
+    let Operand::Literal(_, LiteralDecl::Int(value)) = decl.value else { return None };
+    let ty = decl.integer_type.clone()?;
+    Some(IntegerConstant { name: decl.name.clone(), docs: decl.attributes.docs.clone(), ty, value })
 }
 
 fn seal(decl: &SealDecl, entity: &Entity) -> Seal {

@@ -281,6 +281,8 @@ impl WrittenNumber<'_> {
         let [reached, end] = [reached, end].map(text);
         let message =
             format!("`{value}` may be {reached} here, and {end} is the {word} `{ty}` that `{field}` can have");
+        // A number would suit only one width.
+        let end = if ty == "usize" && found.high > allowed.high { "usize::MAX".to_owned() } else { end };
         let help = if scope.is_machine() && ty == "Duration" {
             "a `Duration` can be negative or huge: give the field a type such as `newtype Pause(Duration in 0s..=1h);`"
                 .to_owned()

@@ -4,10 +4,13 @@
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
 use crate::ir::{
-    Command, Expr, Field, FieldId, Machine, Name, Outcome, Slice, Slot, SpanId, StateId, Step, System, Time, Type,
-    TypeDef, TypeKind, TypeOrigin, ValueExpr, entered_state,
+    Command, Expr, Field, FieldId, Machine, Name, Outcome, Slice, Slot, SpanId, Standalone, StateId, Step, System,
+    Time, Type, TypeDef, TypeKind, TypeOrigin, ValueExpr, entered_state,
 };
 use crate::name_map::NameSet;
+
+/// The methods that a machine has without an import.
+const METHODS_OF_PRELUDE: [&str; 8] = ["clone", "clone_from", "clone_into", "eq", "into", "ne", "to_owned", "try_into"];
 
 /// Lists the reasons why a valid declaration cannot become Rust that needs no runtime.
 #[must_use]
@@ -19,6 +22,7 @@ pub fn obstacles_to_standing_alone(system: &System) -> Vec<Diagnostic> {
     let mut obstacles = Obstacles { system, machine, found: Vec::new() };
     obstacles.check_items();
     obstacles.check_names();
+    obstacles.check_methods();
     obstacles.check_fields();
     for command in &system.commands {
         for outcome in &command.outcomes {
@@ -101,6 +105,17 @@ impl Obstacles<'_> {
                     Diagnostic::new(Code::NameCollision, name.at, format!("two types would be `{name}` in Rust"));
                 self.found.push(problem.help("rename one of them: the machine and each state are types too"));
             }
+        }
+    }
+
+    /// In a state without such a transition, a call would compile as that of the trait.
+    fn check_methods(&mut self) {
+        let names = self.system.commands.iter().map(|command| &command.written);
+        let is_typed = self.machine.standalone != Some(Standalone::Untyped);
+        for name in names.filter(|name| is_typed && METHODS_OF_PRELUDE.contains(&name.as_str())) {
+            let message = format!("a machine has `{name}` in each state, from a trait of Rust's prelude");
+            let problem = Diagnostic::new(Code::ReservedName, name.at, message);
+            self.found.push(problem.help("choose another name for the transition"));
         }
     }
 

@@ -184,7 +184,7 @@ fn expand(parser: &Parser<'_>, name: &Name) -> Parsed<Option<ConditionDecl>> {
     let mut cursor = Cursor::over_tokens(parser, tokens, binding.end.clone());
     let start = cursor.location();
     let user = bindings.expanding.replace(Some(binding.clone()));
-    let value = parser.locals.hidden(|| condition::condition(&mut cursor));
+    let value = parser.locals.within_let(binding.name.at, || condition::condition(&mut cursor));
     if user.is_none() {
         parser.constant_uses.borrow_mut().push((name.clone(), binding.name.at));
         bindings.uses.borrow_mut().push(LetUse { name: name.clone(), locations: start..cursor.location() });

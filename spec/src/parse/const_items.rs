@@ -48,11 +48,12 @@ pub(super) fn const_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
         return Err(Diagnostic::new(Code::NestingTooDeep, name.at, message).help("split it up").into());
     }
 
-    if let Some(ty) = ty.filter(|ty| is_integer_type(&ty.text)) {
+    let integer_type = ty.filter(|ty| is_integer_type(&ty.text));
+    if let Some(ty) = &integer_type {
         cursor.parser().constant_types.insert(name.at, &ty.text);
     }
     cursor.parser().constants.borrow_mut().or_insert(name.as_str(), (value.clone(), name.at));
-    Ok(ConstDecl { attributes, name, value })
+    Ok(ConstDecl { attributes, name, integer_type, value })
 }
 
 /// The type of a constant. For `[u8; 4]` or `&[u8]`, that is the type of the elements.

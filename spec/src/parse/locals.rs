@@ -15,10 +15,26 @@ const MAX_COPIED: usize = 50 * Extent::LIMIT.operands;
 
 #[derive(Default)]
 pub(super) struct Locals {
-    /// The visible names with their values, the innermost last.
-    visible: RefCell<Vec<(Name, Operand)>>,
+    /// The visible names, the innermost last.
+    visible: RefCell<Vec<Local>>,
+    /// The identity of the next one.
+    next: Cell<LocalId>,
     /// The number of operands that were copied in the whole declaration.
     copied: Cell<usize>,
+}
+
+struct Local {
+    name: Name,
+    value: Operand,
+    id: LocalId,
+}
+
+/// Tells bound names apart. A `let` of the declaration is parsed for each use, and its names have the same identities each time.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct LocalId {
+    /// The location of that `let`.
+    owner: Option<SpanId>,
+    index: usize,
 }
 
 impl Locals {
@@ -40,17 +56,23 @@ impl Locals {
         self.visible.borrow_mut().truncate(count);
     }
 
-    /// Runs `parse` without the visible names.
-    pub(super) fn hidden<T>(&self, parse: impl FnOnce() -> T) -> T {
+    /// Runs `parse` for the `let` at a location, without the visible names.
+    pub(super) fn within_let<T>(&self, at: SpanId, parse: impl FnOnce() -> T) -> T {
         let outer = self.visible.take();
+        let next = self.next.replace(LocalId { owner: Some(at), index: 0 });
         let parsed = parse();
+        self.next.set(next);
         self.visible.replace(outer);
         parsed
     }
 
     /// Binds the names of a pattern to the parts of a value.
     pub(super) fn bind(&self, pattern: &Pattern, value: &Operand) {
-        self.visible.borrow_mut().extend(pattern.bindings(value));
+        for (name, value) in pattern.bindings(value) {
+            let id = self.next.get();
+            self.next.set(LocalId { index: id.index + 1, ..id });
+            self.visible.borrow_mut().push(Local { name, value, id });
+        }
     }
 
     /// Returns a copy of a value, unless too much has been copied.
@@ -64,17 +86,17 @@ impl Locals {
         Ok(copy)
     }
 
-    /// Returns true if some visible name occurs in a group.
-    pub(super) fn occur_in(&self, group: &Group) -> bool {
+    /// Lists the visible names that occur in a group.
+    pub(super) fn occurring_in(&self, group: &Group) -> Vec<LocalId> {
         let words = super::words_in(&Vec::from_iter(group.stream()));
-        self.visible.borrow().iter().any(|(name, _)| words.contains(&name.text))
+        self.visible.borrow().iter().filter(|local| words.contains(&local.name.text)).map(|local| local.id).collect()
     }
 
     /// Returns the value of a name, if it is bound.
     pub(super) fn value_of(&self, name: &Name) -> Parsed<Option<Operand>> {
         let visible = self.visible.borrow();
-        let found = visible.iter().rfind(|(bound, _)| bound.text == name.text);
-        found.map(|(_, value)| self.copy(value, name.at)).transpose()
+        let found = visible.iter().rfind(|local| local.name.text == name.text);
+        found.map(|local| self.copy(&local.value, name.at)).transpose()
     }
 }
 
@@ -88,8 +110,8 @@ pub(crate) fn too_large(at: SpanId) -> Diagnostic {
 impl Parser<'_> {
     /// Returns an error if the name of a row or an element would be hidden by a `let` or a pattern.
     pub(super) fn check_free(&self, name: &Name) -> Parsed<()> {
-        match self.locals.visible.borrow().iter().find(|(bound, _)| bound.text == name.text) {
-            Some((bound, _)) => bindings::taken(name, bound, "a value"),
+        match self.locals.visible.borrow().iter().find(|local| local.name.text == name.text) {
+            Some(local) => bindings::taken(name, &local.name, "a value"),
             None => self.bindings.check_free(name),
         }
     }
@@ -107,7 +129,7 @@ impl Cursor<'_> {
         let is_call =
             matches!(self.peek_second(), Some(TokenTree::Group(it)) if it.delimiter() == Delimiter::Parenthesis);
         let visible = self.parser().locals.visible.borrow();
-        let is_bound = |word: String| visible.iter().any(|(name, _)| name.text == without_raw(&word));
+        let is_bound = |word: String| visible.iter().any(|local| local.name.text == without_raw(&word));
         !visible.is_empty() && !is_call && self.peek_qualified().is_none() && self.peek_any_word().is_some_and(is_bound)
     }
 }

@@ -1,6 +1,7 @@
 //! Calls of the author's Rust functions. The result of each becomes a further input of the transition.
 
 use super::cursor::Cursor;
+use super::locals::LocalId;
 use super::{Parsed, Parser, borrowed, unsupported};
 use crate::ast::{
     AssignDecl, Attributes, CompoundForm, FieldDecl, Operand, ParameterDecl, RustCallDecl, ValueDecl, ValueType,
@@ -21,10 +22,18 @@ pub(super) struct RustSignature {
 #[derive(Default)]
 pub(super) struct RustCalls {
     pub(super) signatures: RefCell<Vec<RustSignature>>,
-    /// The text of each call so far, with the name of its input. Equal calls share it.
-    named: RefCell<Vec<(Option<String>, String)>>,
+    /// Each call so far, with the name of its input. Equal calls share it.
+    named: RefCell<Vec<(WrittenCall, String)>>,
     /// The results in the transition that is being parsed. `None` where no call is allowed.
     results: RefCell<Option<Vec<CallResult>>>,
+}
+
+/// What makes two calls equal.
+#[derive(PartialEq, Eq)]
+struct WrittenCall {
+    text: String,
+    /// The bound names in that text.
+    locals: Vec<LocalId>,
 }
 
 /// The input for the result of a call.
@@ -46,15 +55,15 @@ impl RustCalls {
         self.signatures.borrow().iter().any(|it| it.name.text == name.text)
     }
 
-    /// Names the input for a call. One without a text equals no other.
-    fn input_name(&self, function: &Name, text: Option<String>) -> Name {
+    /// Names the input for a call.
+    fn input_name(&self, function: &Name, call: WrittenCall) -> Name {
         let mut named = self.named.borrow_mut();
-        if let Some((_, name)) = named.iter().find(|(known, _)| known.is_some() && *known == text) {
+        if let Some((_, name)) = named.iter().find(|(known, _)| *known == call) {
             return Name { text: name.clone(), at: function.at };
         }
         let wanted = format!("result_of_{}", function.text.rsplit("::").next().unwrap_or_default());
         let name = super::machine::numbered(&wanted, &|text| named.iter().any(|(_, taken)| taken == text));
-        named.push((text, name.clone()));
+        named.push((call, name.clone()));
         Name { text: name, at: function.at }
     }
 }
@@ -66,8 +75,8 @@ pub(super) fn call(parser: &Parser<'_>, name: &Name, group: &Group) -> Parsed<Op
         return Err(unsupported::misplaced_call(name.at).into());
     }
     let arguments = super::operand::arguments(Cursor::inside(parser, group))?;
-    let text = if parser.locals.occur_in(group) { None } else { Some(format!("{name}{group}")) };
-    let input = calls.input_name(name, text);
+    let written = WrittenCall { text: format!("{name}{group}"), locals: parser.locals.occurring_in(group) };
+    let input = calls.input_name(name, written);
 
     let signatures = calls.signatures.borrow();
     let signature = signatures.iter().find(|it| it.name.text == name.text);

@@ -65,3 +65,15 @@ fn what_needs_the_runtime_is_named() {
         ],
     );
 }
+
+#[test]
+fn the_help_for_a_usize_suits_both_widths() {
+    let counter =
+        "machine M { n: usize = 0; states initial final A; add: A => set { n = min(self.n + 1, usize::MAX) }; }";
+    assert_one_message(counter, &[("min(self.n + 1, usize::MAX)", "self.n + 1", "`min(self.n + 1, usize::MAX)`")]);
+}
+
+#[test]
+fn a_typed_transition_is_no_method_of_the_prelude() {
+    assert_one_message(TUNNEL, &[("close:", "clone:", "prelude"), ("announce(", "to_owned(", "prelude")]);
+}

@@ -1,12 +1,14 @@
-//! The declared enums, records and newtypes.
+//! The declared enums, records, newtypes and constants.
 
 use super::messages::are_events_public;
 use super::{DERIVED, derive, field_definition, variant_fields};
 use crate::docs::docs;
 use crate::scope::Scope;
 use proc_macro2::{Literal, TokenStream};
-use quote::quote;
-use selvedge_spec::ir::{Field, FieldId, IntRange, Limit, Slot, Type, TypeDef, TypeId, TypeKind, TypeOrigin, Variant};
+use quote::{format_ident, quote};
+use selvedge_spec::ir::{
+    Field, FieldId, IntRange, IntegerConstant, Limit, Slot, Type, TypeDef, TypeId, TypeKind, TypeOrigin, Variant,
+};
 
 pub(super) fn all(scope: &Scope<'_>) -> Vec<TokenStream> {
     let system = scope.system;
@@ -19,6 +21,18 @@ pub(super) fn all(scope: &Scope<'_>) -> Vec<TokenStream> {
         }
     }
     items
+}
+
+/// Lists the constants. Their values can depend on the width of a `usize`.
+pub(crate) fn constants(scope: &Scope<'_>) -> Vec<TokenStream> {
+    let visibility = scope.visibility(false);
+    let definition = |(constant, name): (&IntegerConstant, _)| {
+        let docs = docs(&constant.docs, "");
+        let ty = format_ident!("{}", constant.ty.text);
+        let value = Literal::i128_unsuffixed(constant.value);
+        quote!(#docs #visibility const #name: #ty = #value;)
+    };
+    scope.machine.constants.iter().zip(&scope.names.constants).map(definition).collect()
 }
 
 /// Returns true if the module has a definition of a named type.

@@ -8,11 +8,11 @@ mod prepared;
 pub(crate) mod states;
 mod time;
 
-pub(crate) use declared::is_defined;
+pub(crate) use declared::{constants, is_defined};
 pub(crate) use time::has_time;
 
 use crate::docs::docs;
-use crate::scope::Scope;
+use crate::scope::{Scope, mentions};
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use selvedge_spec::ir::{Field, Name, Type};
@@ -38,7 +38,9 @@ pub(crate) fn all(scope: &Scope<'_>) -> Vec<TokenStream> {
     });
     let imports: String = BTreeSet::from_iter(imports).iter().map(|path| format!("use self::alloc::{path};")).collect();
     let imports: TokenStream = imports.parse().expect("imports are tokens");
-    if !imports.is_empty() {
+    let alloc = format_ident!("alloc");
+    let owned = declared::used_types(scope).into_iter().filter(|ty| scope.system.is_owned(ty));
+    if !imports.is_empty() || mentions(&owned.map(|ty| scope.ty(ty)).collect(), &alloc) {
         items.insert(0, quote!(extern crate alloc; #imports));
     }
     items

@@ -10,8 +10,8 @@ pub(super) fn all(scope: &Scope<'_>) -> Vec<TokenStream> {
         return Vec::new();
     }
     let Names { any, prepared, assemble, carried, .. } = &scope.names;
-    let [prepare, commit, borrow, borrow_mut] =
-        ["prepare", "commit", "carried", "carried_mut"].map(|it| scope.names.method(it));
+    // `commit` gives way to no name of the author: a call of it would reach the copy, and commit nothing.
+    let [prepare, borrow, borrow_mut] = ["prepare", "carried", "carried_mut"].map(|it| scope.names.method(it));
     let visibility = scope.visibility(false);
     vec![
         quote! {
@@ -31,7 +31,7 @@ pub(super) fn all(scope: &Scope<'_>) -> Vec<TokenStream> {
         quote! {
             impl<#carried> #prepared<'_, #carried> {
                 /// Gives the original the state and the fields of the copy.
-                #visibility fn #commit(self) {
+                #visibility fn commit(self) {
                     self.original.state = self.copy.state;
                     self.original.fields = self.copy.fields;
                 }

@@ -111,9 +111,11 @@ fn state_enum(scope: &Scope<'_>) -> Vec<TokenStream> {
     });
     let patterns = entity.state_ids().map(|id| variant(id, &quote!(_), scope));
     let names = entity.states.iter().map(|state| state.name.as_str());
+    // Each step tests the state. A byte of its own is faster to test than one that hides in the values of a field.
+    let layout = if entity.states.len() <= 256 { quote!(#[repr(u8)]) } else { quote!() };
 
     let mut items = vec![
-        quote!(#enum_docs #derives pub enum #ty { #(#definitions),* }),
+        quote!(#enum_docs #derives #layout pub enum #ty { #(#definitions),* }),
         quote! {
             impl #parameters #ty {
                 /// Returns the declared name.

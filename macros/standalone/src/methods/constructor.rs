@@ -1,4 +1,4 @@
-//! `new` and `new_with`.
+//! `new`, `new_with` and `Default`.
 
 use super::choice::Choice;
 use super::effect::{refusal, result};
@@ -12,7 +12,7 @@ use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::ir::{Command, Field, Literal, Outcome, Path, Root, Slot, Step, Type, ValueExpr};
 
-pub(super) fn all(scope: &Scope<'_>) -> [TokenStream; 2] {
+pub(super) fn all(scope: &Scope<'_>) -> Vec<TokenStream> {
     let Names { error, carried, .. } = &scope.names;
     let command = &scope.system.commands[0];
     let initial = scope.entity.initial[0];
@@ -42,7 +42,7 @@ pub(super) fn all(scope: &Scope<'_>) -> [TokenStream; 2] {
     let machine = scope.type_ident(&scope.entity.name);
     let own = scope.parameters_in(&state);
     let own_list = angled(&own);
-    [
+    let mut items = vec![
         quote! {
             impl #own_list #machine<#state> {
                 #docs
@@ -55,7 +55,12 @@ pub(super) fn all(scope: &Scope<'_>) -> [TokenStream; 2] {
                 #visibility #constant fn new_with #generics(carried: #carried #(, #parameters)*) -> #result { #conversion #body }
             }
         },
-    ]
+    ];
+    let is_public = command.is_public || scope.machine.seal.is_none();
+    if is_public && parameters.is_empty() && !choice.can_fail() {
+        items.push(quote!(impl #own_list Default for #machine<#state> { fn default() -> Self { Self::new() } }));
+    }
+    items
 }
 
 fn created(outcome: &Outcome, reading: &Reading<'_>) -> TokenStream {

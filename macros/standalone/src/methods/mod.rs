@@ -17,7 +17,7 @@ pub(crate) use choice::Choice;
 
 /// Lists their `impl` blocks. Each is a single item, so that an attribute can select it.
 pub(crate) fn all(scope: &Scope<'_>) -> Vec<TokenStream> {
-    let mut items = Vec::from(constructor::all(scope));
+    let mut items = constructor::all(scope);
     let mut typed = vec![TokenStream::new(); scope.entity.states.len()];
     let mut partly_illegal = Vec::new();
     for (_, command) in scope.transitions() {

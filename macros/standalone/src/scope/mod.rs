@@ -1,6 +1,7 @@
 //! The declaration with the Rust names and types of its parts.
 
 mod names;
+mod paths;
 
 pub(crate) use names::Names;
 
@@ -12,12 +13,6 @@ use selvedge_spec::ir::{
     Command, CommandId, Entity, Field, FieldId, Machine, Name, Outcome, Payload, Slice, Slot, Standalone, StateId,
     System, Type, TypeDef, TypeKind, TypeOrigin,
 };
-
-/// The primitive types that a declaration can only name as a Rust type.
-const PRIMITIVES: [&str; 17] = [
-    "bool", "char", "f32", "f64", "i8", "i16", "i32", "i64", "i128", "isize", "u8", "u16", "u32", "u64", "u128",
-    "usize", "str",
-];
 
 pub(crate) struct Scope<'a> {
     pub(crate) system: &'a System,
@@ -100,17 +95,15 @@ impl<'a> Scope<'a> {
         if field.optional { quote!(Option<#ty>) } else { ty }
     }
 
-    /// A path that the author has written. A single name is one of the module above the generated one.
+    /// A path or a type that the author has written.
     pub(crate) fn rust_path(&self, path: &Name) -> TokenStream {
-        let is_name = path.text.chars().all(|letter| letter.is_alphanumeric() || letter == '_');
-        let is_parameter = self.parameters().any(|it| it == path.text);
-        let prefix = if is_name && !is_parameter && !PRIMITIVES.contains(&path.as_str()) { "super::" } else { "" };
-        let tokens: TokenStream = format!("{prefix}{path}").parse().expect("the parser has read these tokens");
+        let tokens = path.text.parse().expect("the parser has read these tokens");
+        let parameters: Vec<_> = self.parameters().collect();
         let locate = |mut token: TokenTree| {
             token.set_span(self.spans.span(path.at));
             token
         };
-        tokens.into_iter().map(locate).collect()
+        paths::seen_from_module(tokens, &parameters).into_iter().map(locate).collect()
     }
 
     pub(crate) fn is_copy(&self, ty: &Type) -> bool {

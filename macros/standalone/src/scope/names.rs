@@ -6,7 +6,7 @@ use selvedge_spec::ir::{System, TypeOrigin};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The types, traits and variants that generated code names without a path.
-const PRELUDE: &str = "BTreeSet Err From Into IntoIterator None Ok Option Result Sized Some String Vec";
+const PRELUDE: &str = "BTreeSet Default Err From Into IntoIterator None Ok Option Result Sized Some String Vec";
 
 /// The variables of generated methods, other than the numbered ones.
 const VARIABLES: &str = "carried fields items lhs now output rhs state";
@@ -37,6 +37,8 @@ pub(crate) struct Names {
     pub(crate) state_parameter: Ident,
     /// The type parameter `T`.
     pub(crate) carried: Ident,
+    /// The names of the constants, in their order.
+    pub(crate) constants: Vec<Ident>,
     /// The declared types that have a name of the prelude, each with its name in Rust.
     renamed: BTreeMap<String, String>,
     types: BTreeSet<String>,
@@ -70,6 +72,14 @@ impl Names {
             }
         }
 
+        let mut constants = Vec::new();
+        for constant in system.machine().iter().flat_map(|machine| &machine.constants) {
+            let is_taken = |name: &str| types.contains(name) || PRELUDE.split(' ').any(|word| word == name);
+            let name = free(constant.name.text.clone(), |name| is_taken(name) || name == "Self");
+            constants.push(format_ident!("{name}"));
+            types.insert(name);
+        }
+
         // `Rejected` becomes `TcpRejected` if a state has its name.
         let mut claim = |wanted: &str| {
             let may_be_prefixed = types.contains(wanted) && !wanted.contains(machine) && wanted.len() > 1;
@@ -97,6 +107,7 @@ impl Names {
             duration: claim("Duration"),
             state_parameter: claim("S"),
             carried: claim("T"),
+            constants,
             renamed,
             types,
             methods: transitions.chain(fields).map(|name| name.text.clone()).collect(),

@@ -24,6 +24,8 @@ pub struct Machine {
     pub owners: BTreeMap<FieldId, BTreeSet<StateId>>,
     /// Present after `#[standalone]`.
     pub standalone: Option<Standalone>,
+    /// Its constants that have an integer type of Rust.
+    pub constants: Vec<IntegerConstant>,
     /// Its parts as their author wrote them.
     pub wording: Wording,
     /// Present after `#[sealed]`.
@@ -32,6 +34,19 @@ pub struct Machine {
     pub calls: Vec<RustCall>,
     /// The errors with which transitions change the machine. To a store, such a step succeeds and emits the event.
     pub failures: Vec<(EventId, ErrorId)>,
+}
+
+/// `const LIMIT: u16 = 512;`. Each use has been replaced by the value.
+#[derive(Clone, Debug)]
+pub struct IntegerConstant {
+    /// Its name.
+    pub name: Name,
+    /// Its documentation.
+    pub docs: String,
+    /// Its type in Rust.
+    pub ty: Name,
+    /// Its value.
+    pub value: i128,
 }
 
 /// The methods of a machine whose Rust needs no runtime.

@@ -56,7 +56,7 @@ pub use composite::{Slice, TypeOrigin, Variant, VariantData};
 pub use conditional::Conditional;
 pub use constants::{constants_in, outcome_conditions, rule_conditions};
 pub use expr::{Comparison, Expr, Literal, Lookup, Path, Root, Rows, Step};
-pub use form::{Argument, Form, Machine, RustCall, Seal, Sources, Standalone, Wording};
+pub use form::{Argument, Form, IntegerConstant, Machine, RustCall, Seal, Sources, Standalone, Wording};
 pub use influence::{add_fields, influencing_fields, operands};
 pub use known_type::{KnownType, PointerWidth, rust_integer_range};
 pub use lifecycle::{
