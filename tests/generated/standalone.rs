@@ -104,30 +104,30 @@ mod crowded {
             enum Fields { Few, Many }
             error Refused;
             event Token { state: Fields, output: String }
-            state: u8 = 0;
+            commit: u8 = 0;
             carried: bool = false;
-            states initial None, String { text: String = "" }, Rejected, final Ok, final T;
+            states initial None, Vec { count: u8 = 0 }, Rejected, final Ok, final T;
 
-            r#type(state: Fields, output: String): None -> String => emit Token { state, output };
-            prepare(machine: u8): String -> Rejected => set { state = machine };
-            commit: Rejected -> Ok when self.state > 0;
+            r#type(state: Fields, output: String): None -> Vec => emit Token { state, output };
+            prepare(machine: u8): Vec -> Rejected => set { commit = machine };
+            commit: Rejected -> Ok when self.commit > 0;
             commit: Rejected -> T when self.carried;
             commit: Rejected => reject Refused;
-            name(carried): String;
+            name(carried): Vec;
         }
     }
 }
 
 #[test]
 fn generated_names_give_way_and_declared_ones_hide_no_prelude() {
-    use crowded::{Fields, Lexer, LexerError, LexerEvent, LexerState, LexerString};
+    use crowded::{Fields, Lexer, LexerError, LexerEvent, LexerState, LexerVec};
 
-    let (lexer, token): (Lexer<LexerString>, _) = Lexer::new().r#type(Fields::Few, "a".to_owned());
+    let (lexer, token): (Lexer<LexerVec>, _) = Lexer::new().r#type(Fields::Few, "a".to_owned());
     assert_eq!(token, LexerEvent::Token { state: Fields::Few, output: "a".to_owned() });
     let mut lexer = lexer.prepare(0).into_any();
     assert_eq!(lexer.commit(), Err(LexerError::Refused));
     assert!(matches!(lexer.prepare(1), Err(LexerError::Refused_ { .. })));
-    assert_eq!((lexer.state(), lexer.get_state()), (&LexerState::Rejected, 0));
+    assert_eq!((lexer.state(), lexer.get_commit()), (&LexerState::Rejected, 0));
 }
 
 #[test]

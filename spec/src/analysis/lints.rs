@@ -243,12 +243,19 @@ fn unused_types(context: &Context, system: &System, scope: &GlobalScope<'_>) {
             .flat_map(|it| it.parameters.iter().map(|it| &it.ty).chain([&it.result.ty]))
             .any(|ty| ty.innermost().text == name.text)
     };
+    let is_in_owned_type = |name: &Name| {
+        let owned = context.types.iter().filter(|decl| matches!(decl.origin, TypeOrigin::Owned));
+        let mut words =
+            owned.flat_map(|decl| &decl.rust).flat_map(|it| it.path.split(|c: char| !c.is_alphanumeric() && c != '_'));
+        words.any(|word| word == name.text)
+    };
     let added = context.service_types()..=context.service_types() + scope.state_types.len();
     let declared = named.iter().enumerate().filter(|(index, _)| !added.contains(index));
     for (decl, _) in context.types.iter().zip(declared).filter(|(_, (_, named))| !**named) {
         if decl.is_rust_integer
             || matches!(decl.origin, TypeOrigin::Array | TypeOrigin::Borrowed(_) | TypeOrigin::Part(_))
             || is_in_signature(&decl.name)
+            || (matches!(decl.origin, TypeOrigin::Parameter) && is_in_owned_type(&decl.name))
         {
             continue;
         }
