@@ -8,7 +8,7 @@ use std::time::Duration;
 selvedge::lifecycle!(file = "generated/tunnel.life");
 
 /// It has no trait at all.
-pub struct Key(u8);
+pub(crate) struct Key(u8);
 
 fn is_weak(key: &Key) -> bool {
     key.0 == 0
@@ -144,7 +144,7 @@ fn a_machine_without_inputs_has_a_default() {
 mod log {
     use std::cell::Cell;
 
-    pub struct Entry;
+    pub(crate) struct Entry;
 
     thread_local!(pub(super) static COUNTER: Cell<u8> = const { Cell::new(0) });
 
@@ -153,7 +153,7 @@ mod log {
         base + COUNTER.replace(COUNTER.get() + 1)
     }
 
-    pub mod raft {
+    pub(super) mod raft {
         use super::nonce;
 
         selvedge::lifecycle! {
