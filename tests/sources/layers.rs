@@ -83,9 +83,9 @@ fn is_product(file: &str) -> bool {
     name.strip_suffix(".rs").is_some_and(|stem| !["tests", "schedules"].contains(&stem))
 }
 
-/// A source text without its comments and its unit tests.
+/// A source text without its comments, its unit tests, and the paths that its macros put into other crates.
 fn code_of(text: &str) -> String {
-    let product = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+    let product = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default().replace("$crate::", "");
     product.split_inclusive('\n').filter(|line| !line.trim_start().starts_with("//")).collect()
 }
 

@@ -29,7 +29,7 @@ pub mod memory {
 /// What the expansion of `machine!` names.
 pub mod probe {
     pub use crate::probe::values::{Borrowed, Decode, Owned, decode, fields, millis, variant};
-    pub use crate::probe::{Probe, ProbedStep as Step, agree};
+    pub use crate::probe::{ProbedCode, ProbedStep as Step, agree};
     pub use selvedge_macros::probe as expand;
     pub use selvedge_spec::interpret::{Row, Value};
 }

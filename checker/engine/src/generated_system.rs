@@ -6,7 +6,7 @@ use crate::evidence::proof_file_problems;
 use crate::interactive::{DynSession, Session, SessionInput};
 use crate::options::Options;
 use crate::plan::CheckPlan;
-use crate::probe::{Probe, Probed};
+use crate::probe::{Probed, ProbedCode};
 use crate::report::{Report, Style, text};
 use crate::subject::{Generated, Opaque, Surrounded};
 use crate::verdict::Verdict;
@@ -100,7 +100,7 @@ impl GeneratedSystem {
     /// The system of a standalone machine; [`machine!`](crate::machine) fills in the arguments.
     #[doc(hidden)]
     #[must_use]
-    pub const fn of_probe<P: Probe>(path: &'static str, text: &'static str) -> Self {
+    pub const fn of_probe<P: ProbedCode>(path: &'static str, text: &'static str) -> Self {
         Self {
             name: path,
             root: "",

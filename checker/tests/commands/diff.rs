@@ -49,7 +49,11 @@ fn only_an_old_version_may_have_a_removed_attribute() {
 
     assert_eq!(run_in(scratch.directory(), &["diff", "old.life", "new.life"]).exit, 0);
     let refused = run_in(scratch.directory(), &["lint", "old.life"]);
-    assert!(refused.exit == 3 && refused.text().contains("`allow`, `derive`, `sealed` or"), "{}", refused.text());
+    assert!(
+        refused.exit == 3 && refused.text().contains("`allow`, `derive`, `sealed`, `standalone` or"),
+        "{}",
+        refused.text()
+    );
 }
 
 #[test]

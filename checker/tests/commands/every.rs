@@ -113,7 +113,7 @@ fn ran(arguments: &[&str]) -> String {
 #[test]
 fn the_transcript_of_printed_texts_is_current() {
     let door = "engine/door.life";
-    let runs: [&[&str]; 23] = [
+    let runs: [&[&str]; 24] = [
         &["help"],
         &["check", door],
         &["lint", door],
@@ -125,6 +125,7 @@ fn the_transcript_of_printed_texts_is_current() {
         &["explain", "outcome_shadowed"],
         &["explain", "outcome_shadwed"],
         &["explore", "dor"],
+        &["export", "rust", "corpus/right/counter.life"],
         &["export", "promela", door],
         &["export", "murphi", door],
         &["export", "tla", door],

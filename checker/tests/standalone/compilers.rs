@@ -70,7 +70,10 @@ fn an_illegal_transition_is_refused_in_the_words_of_its_author() {
     let arguments = "--crate-type lib --emit metadata --edition 2024 lib.rs";
     let messages =
         compile(command("rustc"), &library("standalone-illegal", ILLEGAL), arguments).expect_err("it is illegal");
-    assert!(messages.starts_with("error[E0277]: `finish` is not a legal transition in state `Idle`"), "{messages}");
+    assert!(
+        messages.starts_with("error[E0277]: `finish` is not a legal transition in state `sensor::Idle`"),
+        "{messages}"
+    );
     assert!(
         messages.contains("`finish` is legal in `Measuring`") && messages.contains("due to 1 previous error"),
         "{messages}"

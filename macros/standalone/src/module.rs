@@ -12,7 +12,8 @@ use std::collections::BTreeSet;
 /// The inner attributes of the module. Its author cannot edit it, so no lint about its style applies.
 pub(crate) const ALLOWED_LINTS: &str = "\
 #![allow(unknown_lints, unexpected_cfgs, unused, unused_qualifications, unreachable_pub, private_interfaces, nonstandard_style)]
-#![allow(missing_docs, missing_copy_implementations, irrefutable_let_patterns, clippy::all, clippy::pedantic, clippy::nursery, clippy::restriction)]
+#![allow(missing_docs, missing_copy_implementations, missing_debug_implementations, irrefutable_let_patterns)]
+#![allow(clippy::all, clippy::pedantic, clippy::nursery, clippy::restriction)]
 ";
 
 /// Expands a valid machine that can stand alone. `narrow` is its reading where a `usize` has 32 bits.

@@ -14,7 +14,7 @@ use quote::quote;
 use selvedge_spec::Spans;
 use selvedge_spec::ir::{Command, Field, Payload, Slot, System, Type, TypeId, TypeKind, TypeOrigin};
 
-/// Expands a valid machine that can stand alone to the content of a module. Its type `__Probe` implements `Probe` of the module
+/// Expands a valid machine that can stand alone to the content of a module. Its type `__Probe` implements `ProbedCode` of the module
 /// at the path `probe`.
 #[must_use]
 pub fn expand_probe(system: &System, probe: &TokenStream) -> TokenStream {
@@ -40,7 +40,7 @@ pub fn expand_probe(system: &System, probe: &TokenStream) -> TokenStream {
 
         pub struct __Probe;
 
-        impl probe::Probe for __Probe {
+        impl probe::ProbedCode for __Probe {
             fn compare(step: &probe::Step<'_>) {
                 #machine
                 #result

@@ -67,8 +67,10 @@ impl<'n, 't> Spaces<'n, 't> {
     pub(super) fn new(nodes: &'n [SyntaxNode<'t>]) -> Self {
         let mut angles = vec![false; nodes.len()];
         let mut open = Vec::new();
+        let is_alias = matches!(nodes, [keyword, _, equals, ..] if keyword.is_word("type") && equals.is_operator("="));
         for (index, node) in nodes.iter().enumerate() {
             match node.kind {
+                SyntaxKind::Operator("<" | ">" | ">>") if is_alias => angles[index] = true,
                 SyntaxKind::Operator("<") if index > 0 && is_type(&nodes[index - 1]) => open.push(index),
                 SyntaxKind::Operator(">") => {
                     if let Some(start) = open.pop() {
@@ -101,7 +103,7 @@ impl<'n, 't> Spaces<'n, 't> {
                 .nodes
                 .get(index + 1)
                 .is_some_and(|next| next.is_operator("|") || next.is_operator("=>") || next.is_word("if")),
-            SyntaxKind::Operator("." | "..=" | "::" | "!") => true,
+            SyntaxKind::Operator("." | "..=" | "::" | "!" | "'") => true,
             SyntaxKind::Operator("|") => self.bars[index] == Some(Bar::Opens),
             SyntaxKind::Operator("-" | "&" | "&&" | "*") => self.is_prefix(index),
             SyntaxKind::Operator("<") => self.angles[index],

@@ -25,7 +25,11 @@ fn only_the_length_of_a_borrowed_input_is_known() {
         &[
             ("end < bytes.len()", "end < bytes.len() && bytes[0] == 1", "knows only the length"),
             ("end < bytes.len()", "end < bytes.len() && bytes.starts_with(b\"a\")", "knows only the length"),
-            ("note(text: &str): Header when", "note(text: &str, other: &str): Header when text == other &&", "copied"),
+            (
+                "note(text: &str): Header when",
+                "note(text: &str, other: &str): Header when text == other &&",
+                "only the length",
+            ),
             ("note(text: &str)", "note(text: &str, more: &[u16])", "only `&[u8]` and `&str`"),
             ("note(text: &str)", "note(text: &str, more: Option<&str>)", "cannot have a borrowed value"),
             ("frames: u32 = 0;", "frames: u32 = 0; last: &[u8]?;", "cannot have a borrowed value"),

@@ -1,6 +1,6 @@
 //! A standalone machine as the system under check.
 //!
-//! Such code has no store and no wire format, and does not name its outcomes. So the interpreter takes each step, and a [`Probe`]
+//! Such code has no store and no wire format, and does not name its outcomes. So the interpreter takes each step, and a [`ProbedCode`]
 //! that is compiled with the code repeats it there, and compares all that a program can see.
 
 pub(crate) mod values;
@@ -15,7 +15,7 @@ use std::fmt::Debug;
 use std::sync::Arc;
 
 /// An event or an error: its index in the declaration, and the values of its fields.
-type Message = (usize, Vec<Option<Value>>);
+type ProbedMessage = (usize, Vec<Option<Value>>);
 
 /// A step of the interpreter.
 #[derive(Debug)]
@@ -31,13 +31,13 @@ pub struct ProbedStep<'a> {
     /// The machine after it, unless its creation has failed.
     pub after: Option<&'a Row>,
     /// The events, or the error. A refusal has the last error.
-    pub result: Result<Vec<Message>, Message>,
+    pub result: Result<Vec<ProbedMessage>, ProbedMessage>,
     /// The earliest deadline afterwards, with the number of its timer.
     pub next_timer: Option<(i64, usize)>,
 }
 
 /// The generated comparison of a machine.
-pub trait Probe {
+pub trait ProbedCode {
     /// Repeats a step with the generated code, and panics if that does something else.
     fn compare(step: &ProbedStep<'_>);
 }
@@ -59,7 +59,7 @@ pub(crate) struct Probed {
 }
 
 impl Probed {
-    pub(crate) fn new<P: Probe>(system: &Arc<LoweredSystem>, commands: &[(CommandId, Input)]) -> Self {
+    pub(crate) fn new<P: ProbedCode>(system: &Arc<LoweredSystem>, commands: &[(CommandId, Input)]) -> Self {
         let commands: Arc<[_]> = commands.into();
         let interpreter = Interpreted::new(Arc::clone(system), Arc::clone(&commands));
         Self { system: Arc::clone(system), commands, interpreter, compare: P::compare }
@@ -114,7 +114,7 @@ impl Subject for Probed {
 }
 
 /// Translates a reply to what the method of a machine returns.
-fn result(system: &System, reply: &Reply) -> Result<Vec<Message>, Message> {
+fn result(system: &System, reply: &Reply) -> Result<Vec<ProbedMessage>, ProbedMessage> {
     let outcome = system.command(reply.command).outcome(reply.outcome);
     if outcome.role.is_implicit() {
         return Err((system.errors.len() - 1, Vec::new()));

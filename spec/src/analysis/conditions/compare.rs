@@ -11,6 +11,7 @@ use crate::foreign_words;
 use crate::ir::build;
 use crate::ir::{
     ChainOrigin, Comparison, Expr, Literal, Name, Path, Root, RustType, Slot, SpanId, Step, Type, TypeDef, TypeKind,
+    TypeOrigin,
 };
 
 /// The most fields of two records that are compared, with those of inner records. Nesting can double them at each level.
@@ -26,6 +27,14 @@ enum Side<'d> {
 }
 
 impl LocalScope<'_> {
+    /// Returns true for the record that stands for a borrowed input, or for a part of one.
+    fn is_borrowed(&self, record: &RecordDecl) -> bool {
+        self.system
+            .types
+            .iter()
+            .any(|def| def.name.text == record.name.text && matches!(def.origin, TypeOrigin::Part(_)))
+    }
+
     pub(super) fn compare(&self, op: Comparison, at: SpanId, left: &Operand, right: &Operand) -> Option<Expr> {
         self.check_present(op, at, left, right)?;
         self.check_no_state(op, left, right)?;
@@ -59,6 +68,10 @@ impl LocalScope<'_> {
                     self.compare_built(op, at, &path, built, &ty, record.selects_rows)?,
                     &optional,
                 ));
+            }
+            (Side::Built(record), _) | (_, Side::Built(record)) if self.is_borrowed(record) => {
+                let help = "compare its `len()`, or call a Rust function";
+                return self.wrong_place(at, "a check knows only the length of a borrowed value", help);
             }
             (Side::Built(_), _) | (_, Side::Built(_)) => {
                 let message = "a record in braces is compared with an input or a field";
