@@ -93,6 +93,19 @@ fn a_timer_runs_on_the_clock_of_the_caller() {
     assert_eq!((tunnel.state().name(), tunnel.next_deadline(), drops.get()), ("Idle", None, 1));
 }
 
+#[test]
+fn no_instant_overflows_a_timer() {
+    let ends = [Timestamp::from_millis(i64::MIN), Timestamp::from_millis(i64::MAX), Duration::MAX.into()];
+    for since in ends {
+        for now in ends {
+            let mut tunnel = Tunnel::new().dial((), since).into_any();
+            assert!(tunnel.next_deadline() >= Some(since));
+            assert!(tunnel.handle_timeout(now).is_none());
+            assert_eq!(tunnel.state().name(), if now > since { "Idle" } else { "Dialing" });
+        }
+    }
+}
+
 mod crowded {
     selvedge::lifecycle! {
         #[standalone]

@@ -80,7 +80,8 @@ fn an_illegal_transition_is_refused_in_the_words_of_its_author() {
     );
 }
 
-/// The optimiser removes each check for an overflow or an index, so none can fail.
+/// The optimiser removes each check for an overflow or an index, so none can fail. It cannot know the range of a stored
+/// `Timestamp`, so `tests/generated/standalone.rs` runs a timer at both ends of that.
 #[test]
 fn no_step_can_panic() {
     let steps = "
@@ -89,7 +90,7 @@ fn no_step_can_panic() {
             let now = tcp::Timestamp::from_millis(n.into());
             let results = [
                 a.feed(byte).is_ok(), a.payload(n.into()).is_ok(), b.feed(byte).is_ok(), c.fin(n, n, now).is_ok(),
-                c.handle_timeout(now).is_some(), d.announce(n).is_ok(),
+                d.announce(n).is_ok(),
             ];
             let length = if let Ok(Some(tunnel::TunnelEvent::Data { bytes })) = d.receive(bytes) { bytes.len() } else { 0 };
             length ^ results.iter().filter(|it| **it).count()
