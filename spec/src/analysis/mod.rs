@@ -105,7 +105,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     types::check_sets(&system, &scope);
     rust_types::check(&system, &scope);
     if let Some(decl) = &context.machine {
-        system.form = Form::Machine(machine::resolve(decl, &context.constants, &system, &scope));
+        system.form = Form::Machine(Box::new(machine::resolve(decl, &context.constants, &system, &scope)));
         machine::check(&system, &scope);
     }
     let by_entity = commands_by_entity(&system);

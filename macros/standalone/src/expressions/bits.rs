@@ -121,9 +121,8 @@ impl<'e> BitFields<'e> {
 
     /// The number of bits of the result, or of an operand before it is shifted to the right.
     fn width(&self) -> u32 {
-        let bits = |mask: u128| u128::BITS - mask.leading_zeros();
-        let of_operands = self.terms.iter().map(|term| bits(term.mask) + term.shift.min(0).unsigned_abs());
-        of_operands.fold(bits(self.mask()), u32::max)
+        let of_operands = self.terms.iter().map(|term| term.mask.bit_width() + term.shift.min(0).unsigned_abs());
+        of_operands.fold(self.mask().bit_width(), u32::max)
     }
 
     /// Returns the expression with its type. `convert` gives an operand modulo the size of a type.

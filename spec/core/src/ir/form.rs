@@ -10,7 +10,7 @@ pub enum Form {
     /// `context`.
     Context,
     /// `machine`. It has one entity. Its first command creates the row, and the others are its transitions.
-    Machine(Machine),
+    Machine(Box<Machine>),
 }
 
 /// The facts that only a machine has.
