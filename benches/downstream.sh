@@ -29,9 +29,6 @@ declaration() { sed -n '/^selvedge::lifecycle! {/,/^}/p' "$1"; }
 selvedge="selvedge = { path = \"$root/runtime\" }"
 declaration model/src/loom_agent.rs | package agent "$selvedge"
 declaration benches/src/pump.rs | package pump "$selvedge"
-sed -n '/^pub mod by_method/,$p' benches/src/single_pump.rs | package standalone "${selvedge% \}}, default-features = false }"
-{ echo '#![no_std]'; cargo run --quiet --bin selvedge -- export rust tests/generated/chunked.life; } | package exported ""
-{ echo '#![no_std]'; sed 's/pub(crate)/pub/' "$peers/chunked.rs"; } | package by_hand ""
 package statum "statum = \"$(version statum)\"" <"$peers/statum.rs"
 { grep -v '^use crate' "$peers/smlang.rs"; grep 'enum Happens' benches/src/single_pump.rs; } |
     package smlang "smlang = \"$(version smlang)\""
@@ -74,7 +71,7 @@ instructions() {
 {
     echo "| crate | clean build | times agent | check when touched | million instructions |"
     echo "| --- | ---: | ---: | ---: | ---: |"
-    for name in agent pump standalone statum smlang libraries exported by_hand; do
+    for name in agent pump statum smlang libraries; do
         cargo fetch --quiet --manifest-path "$place/$name/Cargo.toml"
         built=$(least clean "$name")
         touched "$name" 2>"$place/log"
