@@ -95,7 +95,7 @@ fn the_code_is_formatted_for_any_name() {
     }
 
     // In one text, the files need one process, and rustfmt does not look for their modules.
-    let code = Vec::from_iter(texts).join("\n").replace("//!", "//").replace("#![", "#[");
+    let code = Vec::from_iter(texts).join("\n").replace("//!", "//").replace("#![", "// #![");
     scratch.file("all.rs", &code);
     let formatted = Command::new("rustfmt")
         .args(["--edition", "2024", "--check", "--config-path"])
