@@ -7,6 +7,7 @@ mod style;
 use blanks::{Pieces, Random};
 use declarations::declarations;
 use selvedge_spec::format::{FormatError, life, rust};
+use selvedge_spec::ir::{Form, System, Wording};
 use selvedge_spec::{Code, declare, source};
 
 #[track_caller]
@@ -16,7 +17,14 @@ fn set(text: &str) -> String {
 
 /// The checked declaration as text, with positions numbered in the order of the tokens.
 fn meaning(text: &str) -> String {
-    let declared = declare(source::tokens(text).expect("tokens"));
+    let mut declared = declare(source::tokens(text).expect("tokens"));
+    if let Some(System { form: Form::Machine(machine), .. }) = &mut declared.system {
+        // Documentation quotes these with their spaces.
+        let Wording { transitions, definitions, rules, .. } = &mut machine.wording;
+        for quoted in transitions.values_mut().chain(definitions).chain(rules) {
+            quoted.retain(|letter| letter != ' ');
+        }
+    }
     format!("{:?} {:?}", declared.system, declared.diagnostics)
 }
 
