@@ -26,7 +26,7 @@ pub mod memory {
     pub use crate::memory::{addressable_bytes, bytes_in_use, peak_bytes};
 }
 
-/// What the expansion of `machine!` names.
+/// The items that the expansion of `machine!` names.
 pub mod probe {
     pub use crate::probe::values::{Borrowed, Decode, Owned, decode, fields, millis, variant};
     pub use crate::probe::{ProbedCode, ProbedStep as Step, agree};

@@ -157,7 +157,7 @@ impl<T> AnyFrames<T> {
     }
 }
 
-/// What a transition emits.
+/// An event that a transition emits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FramesEvent<'a> {
     Payload { bytes: &'a [u8], is_last: bool },

@@ -1,4 +1,4 @@
-//! What keeps the Rust of a machine from standing alone: a need for the runtime, or a value that would have to be copied or kept
+//! The obstacles to a standalone machine: a need for the runtime, or a value that would have to be copied or kept
 //! although it is only owned or borrowed.
 
 use crate::code::Code;

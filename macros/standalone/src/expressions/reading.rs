@@ -1,4 +1,4 @@
-//! What an expression can read where it stands.
+//! The values that an expression can read where it stands.
 
 use crate::scope::Scope;
 use selvedge_spec::ir::{Command, Field, Path, Root, Slot, StateId, Step, Type, TypeKind};

@@ -68,7 +68,7 @@ fn event_enum(scope: &Scope<'_>) -> Vec<TokenStream> {
     let ty = event_type(true, scope);
     let variants = events.iter().map(|event| variant(event, scope));
     let mut items = vec![quote! {
-        /// What a transition emits.
+        /// An event that a transition emits.
         #derives
         #visibility enum #ty { #(#variants),* }
     }];

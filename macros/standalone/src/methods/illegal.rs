@@ -1,6 +1,6 @@
 //! The compile errors for illegal transitions.
 //!
-//! Where a typed machine lacks a method, Rust goes on to the target of its `Deref`. That has each transition once, with a bound
+//! If a typed machine lacks a method, Rust goes on to the target of its `Deref`. That has each transition once, with a bound
 //! that no state satisfies, and whose trait has the message. So the code does not grow with the product of states and transitions.
 
 use super::signature::Signature;
