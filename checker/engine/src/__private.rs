@@ -74,7 +74,7 @@ pub mod task {
 /// The methods without a bound, one by one.
 pub mod unbounded {
     pub use crate::derived_bounds::with_derived_bound;
-    pub use crate::evidence::{interpreter, is_about_coverage, proof_file_problems, with_kept_paths_only};
+    pub use crate::evidence::{Violation, interpreter, is_about_coverage, proof_file_problems, with_kept_paths_only};
     #[cfg(all(target_family = "wasm", feature = "solver"))]
     pub use crate::induction::solver::hosted::{EvaluateSmt, supply_solver};
     #[cfg(feature = "solver")]
@@ -86,4 +86,5 @@ pub mod unbounded {
         Induction, Inference, ProofTask, Proofs, all_invariants, prove_by_induction, prove_with_invariants,
     };
     pub use crate::runs::alone::{ChangedCommands, RunEffort, example_steps, seek_violation, seek_violations_together};
+    pub use crate::runs::known_steps::KnownSteps;
 }

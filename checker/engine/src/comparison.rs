@@ -39,7 +39,7 @@ pub fn compare(
     make: MakeSubject<'_>,
 ) -> Result<Comparison, CommandError> {
     let system = &*declaration.system;
-    let demands = Demands::new(system);
+    let demands = Demands::new(&declaration.system);
     let is_wanted = |(command, outcome): &(CommandId, OutcomeId)| demands.is_wanted(*command, *outcome);
     let coverage = [Builtin::EveryOutcomeReached.name().to_owned()];
 

@@ -12,7 +12,7 @@ mod sarif;
 
 pub use format::Format;
 pub use github::github;
-pub use html::{THEME, html, sequence_diagram};
+pub use html::{THEME, html, rule_condition, sequence_diagram};
 pub use json::json;
 pub use junit::junit;
 pub use markdown::markdown;

@@ -24,6 +24,7 @@ mod progress;
 mod replay;
 mod shell;
 mod signals;
+mod sources;
 mod target;
 mod trace;
 mod watch;

@@ -16,6 +16,9 @@ use selvedge_report::verdict::{Exit, Verdict};
 use std::collections::BTreeSet;
 use std::num::NonZero;
 use std::sync::Arc;
+use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
+use std::thread::JoinHandle;
+use std::time::Duration;
 
 /// The maximum number of worlds of each search in the preliminary check of the unchanged declaration.
 const MAX_WORLDS: usize = 50_000;
@@ -39,6 +42,9 @@ pub(super) struct MutantsArgs {
     /// Ignore a rule, to see which faults only it finds; repeatable
     #[arg(long, value_name = "RULE")]
     without: Vec<String>,
+    /// Stop after this many seconds, and report the mutants that are left as undecided
+    #[arg(long, value_name = "SECONDS")]
+    timeout: Option<u64>,
     /// Number of threads [default: one for each processor]
     #[arg(long, value_name = "THREADS")]
     threads: Option<NonZero<usize>>,
@@ -54,6 +60,7 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
     let threads = args.threads.map_or_else(all_threads, NonZero::get);
     let signals = CaughtSignals::new()?;
     let watch = &signals.watch();
+    let alarm = args.timeout.map(|seconds| Alarm::set(Duration::from_secs(seconds), watch));
 
     let survey = with_progress(&declaration.system.name.text, args, watch, |observer| {
         // A rule that is violated without any fault would kill every mutant. With `--bound`, only violations within it
@@ -78,11 +85,44 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
 
     // From here on, Ctrl-C ends the process at once.
     drop(signals);
+    let is_interrupted = watch.is_interrupted();
+    let is_timed_out = alarm.is_some_and(Alarm::has_rung) && is_interrupted;
     output::print(&match args.format {
         OutputFormat::Text => mutants::text_with(&survey, declared_rules.as_ref(), args.verbose),
         OutputFormat::Json => mutants::json_with(&survey, declared_rules.as_ref()),
     })?;
-    Ok(if watch.is_interrupted() { Exit::Interrupted } else { survey.exit() })
+    Ok(match survey.exit() {
+        Exit::Holds if is_timed_out => Exit::Inconclusive,
+        _ if is_interrupted && !is_timed_out => Exit::Interrupted,
+        exit => exit,
+    })
+}
+
+/// Interrupts a watch after some time.
+struct Alarm {
+    cancel: Sender<()>,
+    thread: JoinHandle<bool>,
+}
+
+impl Alarm {
+    fn set(after: Duration, watch: &Arc<Watch>) -> Self {
+        let (cancel, cancelled) = channel();
+        let watch = Arc::clone(watch);
+        let thread = std::thread::spawn(move || {
+            let rings = cancelled.recv_timeout(after) == Err(RecvTimeoutError::Timeout) && !watch.is_interrupted();
+            if rings {
+                watch.interrupt();
+            }
+            rings
+        });
+        Self { cancel, thread }
+    }
+
+    /// Cancels the alarm, and returns true if it has come before that, and before any other interruption.
+    fn has_rung(self) -> bool {
+        drop(self.cancel);
+        self.thread.join().unwrap_or(false)
+    }
 }
 
 /// Shows the progress of one pass over the mutants, under this title.

@@ -25,6 +25,7 @@ pub(super) struct Targets<'s> {
 }
 
 /// A declaration, with the code generated from it if that is compiled in.
+#[derive(Clone)]
 pub(super) struct CliTarget {
     pub(super) declaration: Declaration,
     compiled: Option<GeneratedSystem>,

@@ -38,15 +38,13 @@ pub(super) fn find_vectors(service: &System, kept: &mut VectorSet) {
 
 /// Takes the steps of the runs with which a check without a bound reaches the outcomes.
 fn from_runs(service: &System, kept: &mut VectorSet) {
-    for (world, command, input) in example_steps(service) {
-        if command.0 >= service.commands.len() {
-            continue;
-        }
-
+    for (world, commands) in example_steps(service) {
         let service_rows = rows_of(service, &world);
-        for timed in steps(service, kept.has_time, &service_rows, command, &input) {
-            let evaluation = evaluation(service, &service_rows, (command, &input), &timed);
-            kept.keep((command, &input), &service_rows, timed, evaluation);
+        for (command, input) in commands.iter().filter(|(command, _)| command.0 < service.commands.len()) {
+            for timed in steps(service, kept.has_time, &service_rows, *command, input) {
+                let evaluation = evaluation(service, &service_rows, (*command, input), &timed);
+                kept.keep((*command, input), &service_rows, timed, evaluation);
+            }
         }
     }
 }

@@ -8,12 +8,12 @@
 use super::instants;
 use super::vectors::VectorSet;
 use crate::inputs::{CandidateValues, InputSearch, sample};
-use selvedge_spec::interpret::{self, Input, Row, Value, World};
+use selvedge_spec::interpret::{self, Input, Row, RowChange, Value, World};
 use selvedge_spec::ir::{Command, CommandId, EntityId, FieldId, Slot, Step, System};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// The greatest number of classes of rows to continue from.
-const MAX_ROW_CLASSES: usize = 5_000;
+/// The greatest number of rows to continue from.
+const MAX_ROWS: usize = 5_000;
 
 /// Searches for the steps of one row at a time.
 pub(super) struct SingleRowSearch<'a> {
@@ -32,7 +32,7 @@ impl<'a> SingleRowSearch<'a> {
         single_row.oversized
     }
 
-    /// Searches from row to row, and continues from one row of each class.
+    /// Searches from row to row, and continues from a few rows of each class.
     fn search_entity(&mut self, entity: EntityId) {
         let system = self.system;
         let searches = input_searches(system, entity);
@@ -40,8 +40,15 @@ impl<'a> SingleRowSearch<'a> {
         searches.iter().for_each(|(_, search)| constants.add_all(&search.constants));
         let key = sample(system, system.identity(entity), &[]);
 
+        let mut paths = Vec::new();
+        for path in searches.iter().flat_map(|(_, search)| search.row_paths()) {
+            if !paths.contains(&path) {
+                paths.push(path);
+            }
+        }
+
         let mut rows =
-            OpenRows { searches: &searches, constants: &constants, seen: BTreeSet::new(), stack: Vec::new() };
+            OpenRows { paths: &paths, constants: &constants, seen: BTreeMap::new(), count: 0, stack: Vec::new() };
         rows.push_if_new(None);
         for row in first_rows(system, entity, &key) {
             rows.push_if_new(Some(&row));
@@ -55,8 +62,8 @@ impl<'a> SingleRowSearch<'a> {
                 world.put(entity, row);
             }
 
+            let at_and_next_to_candidates = candidates.with_neighbours(1);
             for (id, search) in &searches {
-                let at_and_next_to_candidates = candidates.with_neighbours(1);
                 let Some(inputs) = search.inputs(&key, &at_and_next_to_candidates) else {
                     self.oversized.insert(*id);
                     continue;
@@ -64,9 +71,9 @@ impl<'a> SingleRowSearch<'a> {
                 for input in inputs {
                     // This executes the command at each instant that is worth a vector.
                     for timed in instants::steps(system, self.kept.has_time, &world, *id, &input) {
-                        let mut after = world.clone();
-                        interpret::apply(&mut after, &timed.step);
-                        if rows.seen.len() < MAX_ROW_CLASSES {
+                        if timed.step.change != RowChange::Unchanged && rows.count < MAX_ROWS {
+                            let mut after = world.clone();
+                            interpret::apply(&mut after, &timed.step);
                             rows.push_if_new(after.row(entity, &timed.step.key));
                         }
 
@@ -81,16 +88,34 @@ impl<'a> SingleRowSearch<'a> {
 
 /// The rows from which the search has yet to continue. `None` stands for the world without a row.
 struct OpenRows<'a> {
-    searches: &'a [(CommandId, InputSearch<'a>)],
+    /// The paths into a row that guards read.
+    paths: &'a [&'a [Step]],
     constants: &'a CandidateValues,
-    /// The class of each row that was ever open.
-    seen: BTreeSet<Vec<i64>>,
+    /// The class of each row that was ever open, with the [traits](RowTrait) that these rows had.
+    seen: BTreeMap<Vec<i64>, BTreeSet<RowTrait>>,
+    /// The number of rows that were ever open.
+    count: usize,
     stack: Vec<Option<Row>>,
+}
+
+/// A reason to continue from a further row of a class. All combinations of present fields would be too many.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum RowTrait {
+    /// The field with this index is present, or absent.
+    Presence(usize, bool),
+    /// This many fields are present. So the search finds rows with few and with many.
+    Size(usize),
 }
 
 impl OpenRows<'_> {
     fn push_if_new(&mut self, row: Option<&Row>) {
-        if self.seen.insert(row_class(self.searches, self.constants, row)) {
+        let known = self.seen.entry(row_class(self.paths, self.constants, row)).or_default();
+        let before = known.len();
+        let fields = row.map_or(&[][..], |row| &row.fields);
+        known.extend(fields.iter().enumerate().map(|(index, field)| RowTrait::Presence(index, field.is_some())));
+        known.insert(RowTrait::Size(fields.iter().flatten().count()));
+        if known.len() > before {
+            self.count += 1;
             self.stack.push(row.cloned());
         }
     }
@@ -119,14 +144,13 @@ fn search_with_views<'a>(system: &'a System, command: &'a Command) -> InputSearc
     filters.fold(InputSearch::new(system, command).with_samples(), InputSearch::with_condition)
 }
 
-/// The class of a row: its state, its present fields, and how the fields that guards read compare with the constants.
-fn row_class(searches: &[(CommandId, InputSearch)], constants: &CandidateValues, row: Option<&Row>) -> Vec<i64> {
+/// The class of a row: its state, and how the fields that guards read compare with the constants.
+fn row_class(paths: &[&[Step]], constants: &CandidateValues, row: Option<&Row>) -> Vec<i64> {
     let Some(row) = row else { return Vec::new() };
 
     // The position of a variant is just its index, so each state has classes of its own.
     let mut class = constants.relative_position(&Value::Variant(row.state.0));
-    class.extend(row.fields.iter().map(|field| i64::from(field.is_some())));
-    for path in searches.iter().flat_map(|(_, search)| search.row_paths()) {
+    for path in paths {
         if let Some((Step::Slot(Slot::Field(id)), rest)) = path.split_first() {
             class.extend(constants.optional_position(value_at(row.fields[id.0].as_ref(), rest)));
         }

@@ -15,6 +15,7 @@ use selvedge_spec::ir::{CommandId, OutcomeId, StateId, System};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use std::sync::Arc;
 
 /// A test vector.
 #[derive(Clone, Debug)]
@@ -216,7 +217,7 @@ impl VectorSet {
     /// and that no rule forbids. `oversized` has the commands with too many inputs to try.
     fn missing(&self, system: &System, oversized: &BTreeSet<CommandId>) -> Vec<Missing> {
         let covered: BTreeSet<_> = self.found.keys().map(|class| (class.command, class.place, class.outcome)).collect();
-        let demands = Demands::new(system);
+        let demands = Demands::new(&Arc::new(system.clone()));
         let mut missing = Vec::new();
         for (index, command) in system.commands.iter().enumerate() {
             let id = CommandId(index);

@@ -17,5 +17,6 @@ mod server;
 mod session;
 mod violations;
 
+pub(crate) use route::Site;
 pub(crate) use server::Server;
-pub(crate) use session::WebSession;
+pub(crate) use session::{Checks, WebSession};

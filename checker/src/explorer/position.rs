@@ -4,7 +4,7 @@ use super::links::{LinkError, MAX_STEPS};
 use super::session::WebSession;
 use selvedge_engine::__private::interactive::{StateView, StepPreview};
 use selvedge_engine::__private::state_graph::{Action, Delivery, PathStep};
-use selvedge_report::report::{FirstRowReport, StepReport, describe_path_from};
+use selvedge_report::report::{FirstRowReport, StepReport, Wording, describe_path_from};
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::System;
 use std::sync::Arc;
@@ -18,11 +18,13 @@ pub(super) struct PathPosition {
     pub(super) previews: Vec<StepPreview>,
     /// The descriptions of these steps.
     pub(super) steps: Vec<StepReport>,
+    /// The same as a page shows them.
+    pub(super) shown: Vec<StepReport>,
     /// All possible next steps; empty if the path ended early or has the greatest length.
     pub(super) offered: Vec<OfferedStep>,
 }
 
-/// A possible next step: its description, and the result of trying it.
+/// A possible next step: its description for a page, and the result of trying it.
 pub(super) struct OfferedStep {
     pub(super) report: StepReport,
     pub(super) preview: StepPreview,
@@ -47,8 +49,7 @@ impl PathPosition {
     /// If a bound has several first worlds, a path begins with a step that chooses one. The file has the chosen rows
     /// instead of that step.
     pub(super) fn start_and_steps(&self, system: &System) -> (Vec<FirstRowReport>, &[StepReport]) {
-        let begins_with_choice = self.path.first().is_some_and(|action| action.way == Delivery::Start);
-        let (first_rows, steps) = if begins_with_choice {
+        let (first_rows, steps) = if choices(&self.path) > 0 {
             (self.previews[0].rows_after(), self.steps.get(1..).unwrap_or_default())
         } else {
             (self.first.rows.as_ref().ok(), self.steps.as_slice())
@@ -82,8 +83,14 @@ impl WebSession {
             before = preview.rows_after();
         }
 
-        let position = PathPosition { path, first, previews, steps, offered: Vec::new() };
-        Ok(PathPosition { offered: self.next_steps(&position, now), ..position })
+        let position = PathPosition { path, first, previews, steps, shown: Vec::new(), offered: Vec::new() };
+        let mut offered = self.next_steps(&position, now);
+        let wording = Wording::of(self.system(), position.steps.iter().chain(offered.iter().map(|offer| &offer.report)));
+        for offer in &mut offered {
+            offer.report = wording.for_page(&offer.report);
+        }
+        let shown = position.steps.iter().map(|step| wording.for_page(step)).collect();
+        Ok(PathPosition { shown, offered, ..position })
     }
 
     fn next_steps(&self, position: &PathPosition, now: i64) -> Vec<OfferedStep> {
@@ -101,6 +108,11 @@ impl WebSession {
             PathStep { before: Arc::clone(before), action: preview.action, after: preview.rows_after().cloned() };
         describe_path_from(&self.declaration, &self.input.commands, &[path_step], now).pop()
     }
+}
+
+/// Returns 1 if a path begins with the choice of a first world, and otherwise 0. That choice does not count as a step.
+pub(super) fn choices(path: &[Action]) -> usize {
+    usize::from(path.first().is_some_and(|action| action.way == Delivery::Start))
 }
 
 /// Refuses a path with an impossible step, which has no preview. A step that fails has one, and ends the path.

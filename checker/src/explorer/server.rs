@@ -2,15 +2,13 @@
 
 use super::request;
 use super::response::Response;
-use super::route::{refusal_response, route};
-use super::session::WebSession;
+use super::route::{Site, refusal_response, route};
 use crate::sync::thread;
 use selvedge_engine::declaration::CommandError;
 use std::convert::Infallible;
 use std::io::{self, ErrorKind};
 use std::net::{Ipv4Addr, TcpListener};
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::Arc;
 use tiny_http::Request;
 
 /// A listening server.
@@ -48,27 +46,27 @@ impl Server {
         format!("http://127.0.0.1:{}/", self.port)
     }
 
-    /// Answers requests until the process ends.
+    /// Answers requests until the process ends, each from the site that is current then.
     ///
     /// # Errors
     /// If no further connection can be accepted.
-    pub(crate) fn run(&self, session: &Arc<WebSession>) -> Result<Infallible, CommandError> {
+    pub(crate) fn run(&self, mut current_site: impl FnMut() -> Site) -> Result<Infallible, CommandError> {
         let port = self.port;
         loop {
             let request = self
                 .http
                 .recv()
                 .map_err(|error| CommandError::usage(format!("cannot accept a connection: {error}")))?;
-            let session = Arc::clone(session);
+            let site = current_site();
             // A long search must not keep other pages waiting. If no thread starts, the dropped request gets status 500.
-            _ = thread::Builder::new().name("request".to_owned()).spawn(move || respond(request, &session, port));
+            _ = thread::Builder::new().name("request".to_owned()).spawn(move || respond(request, &site, port));
         }
     }
 }
 
-fn respond(request: Request, session: &WebSession, port: u16) {
+fn respond(request: Request, site: &Site, port: u16) {
     let response = match request::validate(request.method(), request.url(), request.headers(), port) {
-        Ok(page) => catch_unwind(AssertUnwindSafe(|| route(session, &page)))
+        Ok(page) => catch_unwind(AssertUnwindSafe(|| route(site, &page)))
             .unwrap_or_else(|_| Response::text(500, "The explorer failed at this page; please report it.")),
         Err(refusal) => refusal_response(refusal, port),
     };

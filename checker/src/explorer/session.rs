@@ -18,14 +18,24 @@ const MAX_LISTED: u128 = 3_000;
 /// An interactive session with one declaration within one bound.
 pub(crate) struct WebSession {
     pub(super) declaration: Declaration,
-    pub(super) bound: String,
+    pub(crate) bound: String,
+    pub(crate) is_bound_derived: bool,
     pub(super) input: SessionInput,
     pub(super) rules: Vec<RuleInfo>,
     pub(super) exploration: Box<dyn DynSession>,
-    /// The report of a check within the bound, once it has ended.
-    pub(super) report: OnceLock<Report>,
+    /// `None` if the system is not checked while it is explored.
+    pub(crate) checks: Option<Checks>,
     /// The start of each link, by which one for another declaration or bound is recognised.
     pub(super) fingerprint: String,
+}
+
+/// The results of the checks in the background. Each is there once its check has ended.
+#[derive(Default)]
+pub(crate) struct Checks {
+    /// The check of the explored bound.
+    pub(crate) in_bound: OnceLock<Result<Report, CommandError>>,
+    /// The check of `selvedge check` without options, which also looks beyond that bound.
+    pub(crate) plain: OnceLock<Result<Report, CommandError>>,
 }
 
 impl WebSession {
@@ -57,7 +67,7 @@ impl WebSession {
         let bound = chosen.name.text.clone();
         let fingerprint = fingerprint(&declaration, &bound);
         let rules = rules_of(&declaration.lowered);
-        Ok(Self { rules, bound, input, exploration, report: OnceLock::new(), fingerprint, declaration })
+        Ok(Self { rules, bound, input, exploration, is_bound_derived: false, checks: None, fingerprint, declaration })
     }
 
     pub(super) fn system(&self) -> &LoweredSystem {

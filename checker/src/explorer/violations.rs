@@ -5,22 +5,32 @@ use selvedge_engine::__private::state_graph::{Action, Delivery};
 use selvedge_report::report::{FirstRowReport, Report, RuleReport, StepReport};
 use selvedge_report::verdict::Verdict;
 
+/// Lists the violated rules of a report.
+pub(super) fn violated(report: &Report) -> impl Iterator<Item = &RuleReport> {
+    report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated)
+}
+
 impl WebSession {
-    /// Hands over the report of a check within the session's bound. The pages then name its violations. A
-    /// second report is ignored.
-    pub(crate) fn set_report(&self, report: Report) {
-        let _ = self.report.set(report);
+    /// The report on the explored bound, once its check has ended.
+    pub(super) fn report(&self) -> Option<&Report> {
+        self.checks.as_ref()?.in_bound.get()?.as_ref().ok()
     }
 
-    /// The violated rules; none until the check has ended.
+    /// The report of the plain check, once it has ended.
+    pub(super) fn plain_report(&self) -> Option<&Report> {
+        self.checks.as_ref()?.plain.get()?.as_ref().ok()
+    }
+
+    /// The rules that are violated within the bound; none until its check has ended.
     pub(super) fn violations(&self) -> impl Iterator<Item = &RuleReport> {
-        let rules = self.report.get().into_iter().flat_map(|report| &report.rules);
-        rules.filter(|rule| rule.verdict == Verdict::Violated)
+        // A derived bound is too small to say that something is unreachable.
+        let counts = |rule: &&RuleReport| rule.path.is_some() || !self.is_bound_derived;
+        self.report().into_iter().flat_map(violated).filter(counts)
     }
 
     /// The path that the check has found for a rule or a hazard, as steps of this session.
     pub(super) fn reported_path(&self, name: &str) -> Option<(&RuleReport, Vec<Action>)> {
-        let rule = self.report.get()?.rules.iter().find(|rule| rule.name == name)?;
+        let rule = self.report()?.rules.iter().find(|rule| rule.name == name)?;
         let mut path = Vec::new();
         // With several first worlds, a path of the session begins with the choice of one.
         if self.input.first.len() > 1 {

@@ -2,7 +2,8 @@
 //!
 //! A *mutant* is the system with a seeded fault, and a rule that it violates *kills* it. A survey makes two passes:
 //!
-//! 1. [`MutantRunner::check_in_own_runs`] gives each mutant runs of its own.
+//! 1. [`MutantRunner::check_in_own_runs`] compares each mutant with the known steps of the system. If that does not
+//!    kill it, it gets runs of its own.
 //! 2. [`MutantRunner::check_in_shared_runs`] gives many more to those that are left and that change a command.
 //!
 //! The rules in `without` are *ignored*: they kill nothing. A mutant that no rule kills has `Survived` if it violates
@@ -12,18 +13,21 @@
 use super::runner::MutantRunner;
 use super::subject::MutatedSystem;
 use super::{Mutant, MutantResult};
-use selvedge_engine::__private::unbounded::{ChangedCommands, RunEffort, seek_violation, seek_violations_together};
-use selvedge_engine::Options;
+use selvedge_engine::__private::unbounded::{ChangedCommands, KnownSteps, RunEffort, Violation, seek_violation, seek_violations_together};
 use selvedge_engine::declaration::CommandError;
-use selvedge_report::report::Report;
-use std::sync::Arc;
 
 /// The name of the bound in a result that comes from random runs.
 pub(super) const NO_BOUND: &str = "none";
 
 impl MutantRunner<'_> {
     /// Executes a mutant in random runs, and tries to prove it equivalent if they show no difference.
-    pub(super) fn check_in_own_runs(&self, mutant: &Mutant) -> Result<MutantResult, CommandError> {
+    pub(super) fn check_in_own_runs(&self, mutant: &Mutant, known: &KnownSteps) -> Result<MutantResult, CommandError> {
+        let subject = self.subject_for_runs(Some(mutant));
+        let at_first_difference = known.violations(self.declaration, &self.options(), &subject.for_runs())?;
+        if let Some(killed) = self.killed(&at_first_difference, NO_BOUND) {
+            return Ok(killed);
+        }
+
         let result = self.check_in_runs(Some(mutant))?;
         let is_equivalent = matches!(result, MutantResult::Unnoticed { .. }) && self.is_proved_equivalent(mutant);
         Ok(if is_equivalent { MutantResult::Equivalent(Vec::new()) } else { result })
@@ -35,10 +39,9 @@ impl MutantRunner<'_> {
         // The second pass reaches only mutants that change a command, so the others need their long runs here.
         let effort = if subject.changed_commands().is_empty() { RunEffort::Longest } else { RunEffort::First };
 
-        let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
-        let make = subject.for_runs();
-        let report = seek_violation(self.declaration, &options, &make, &|rule| !self.without.contains(rule), effort)?;
-        Ok(self.killed_or_survived(&report, NO_BOUND).unwrap_or(MutantResult::Unnoticed { bound: NO_BOUND.to_owned() }))
+        let is_sought = |rule: &str| !self.without.contains(rule);
+        let violations = seek_violation(self.declaration, &self.options(), &subject.for_runs(), &is_sought, effort)?;
+        Ok(self.killed_or_survived(&violations, NO_BOUND).unwrap_or(MutantResult::Unnoticed { bound: NO_BOUND.to_owned() }))
     }
 
     /// Gives many further runs to the mutants that no rule has killed, and updates their `results`, which are in the
@@ -70,16 +73,15 @@ impl MutantRunner<'_> {
 
         // The engine calls this after a run, with the mutant's index in `changed`, which is also that in
         // `open_results`. It returns true if the mutant is killed, so that it needs no more runs.
-        let mut record_result = |index: usize, report: &Report| {
-            let Some(result) = self.killed_or_survived(report, NO_BOUND) else { return false };
+        let mut record_result = |index: usize, violations: &[Violation]| {
+            let Some(result) = self.killed_or_survived(violations, NO_BOUND) else { return false };
             let is_killed = matches!(result, MutantResult::Killed { .. });
             *open_results[index] = result;
             is_killed
         };
-        let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
         seek_violations_together(
             self.declaration,
-            &options,
+            &self.options(),
             &changed,
             &|rule| !self.without.contains(rule),
             &mut record_result,

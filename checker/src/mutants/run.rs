@@ -10,6 +10,7 @@ use super::threads::for_each_mutant;
 use super::{Case, Mutant, MutantResult, Survey, mutants_of};
 use selvedge_engine::__private::check::check_subject;
 use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::__private::unbounded::KnownSteps;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::report::Report;
@@ -107,10 +108,11 @@ pub(crate) fn run_unbounded(
         return Err(violation_without_fault(declaration, &format!("`{}`", rules.join("`, `"))));
     }
 
-    // Each mutant gets runs of its own, and those that these leave open then share further runs.
+    // Each mutant is checked alone, and those that this leaves open then share further runs.
+    let known = KnownSteps::of(declaration, &with_all_rules.options())?;
     let mutants = mutants_of(&declaration.system);
     let mut results = check_each(declaration, &mutants, without, threads, observer, |runner, mutant| {
-        runner.check_in_own_runs(mutant)
+        runner.check_in_own_runs(mutant, &known)
     })?;
     MutantRunner { declaration, without, watch: observer.watch }.check_in_shared_runs(&mutants, &mut results)?;
 

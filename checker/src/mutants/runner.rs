@@ -19,10 +19,11 @@ use crate::diff::{CommandLikeness, command_likenesses};
 use selvedge_engine::__private::check::{EngineChoice, check_subject};
 use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::__private::unbounded::Violation;
 use selvedge_engine::CheckPlan;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_report::report::{Report, RuleReport};
+use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -66,6 +67,11 @@ pub(super) struct MutantRunner<'a> {
 }
 
 impl MutantRunner<'_> {
+    /// The options for the methods that need no bound.
+    pub(super) fn options(&self) -> Options {
+        Options { watch: Arc::clone(self.watch), ..Options::default() }
+    }
+
     /// Checks a mutant in each of its bounds. The first bound in which it differs from the system decides.
     pub(super) fn check(&self, bounds: &Bounds, mutant: &Mutant) -> Result<MutantResult, CommandError> {
         if self.declaration.lowered.uses_time() {
@@ -109,7 +115,7 @@ impl MutantRunner<'_> {
         let within_each = bounds.for_mutant(mutant);
         for within in &within_each {
             let options = Options { engine, ..check_options(within, self.watch) };
-            if let Some(result) = self.killed_or_survived(&self.search(within, mutant, &options)?, &within.name) {
+            if let Some(result) = self.killed_or_survived(&violations(&self.search(within, mutant, &options)?), &within.name) {
                 return Ok(result);
             }
         }
@@ -137,17 +143,16 @@ impl MutantRunner<'_> {
         let mut changed = declared.clone();
         change(&mut changed);
 
-        let options = Options { watch: Arc::clone(self.watch), ..Options::default() };
-        command_likenesses(declared, &changed, &options).iter().all(|it| *it == CommandLikeness::Equal)
+        command_likenesses(declared, &changed, &self.options()).iter().all(|it| *it == CommandLikeness::Equal)
     }
 
     /// Returns `Killed` if a rule is violated, `Survived` if only ignored rules have a counterexample, and else `None`.
-    pub(super) fn killed_or_survived(&self, report: &Report, bound: &str) -> Option<MutantResult> {
-        if let Some(killed) = self.killed_in_report(report, bound) {
+    pub(super) fn killed_or_survived(&self, violations: &[Violation], bound: &str) -> Option<MutantResult> {
+        if let Some(killed) = self.killed(violations, bound) {
             return Some(killed);
         }
 
-        let shortest = violated_rules(report).filter_map(length_of_path).min()?;
+        let shortest = violations.iter().filter_map(|violation| violation.steps).min()?;
         Some(MutantResult::Survived { bound: bound.to_owned(), shows_after: shortest.try_into().unwrap_or(u32::MAX) })
     }
 
@@ -184,12 +189,12 @@ impl MutantRunner<'_> {
         let limits = Limits { depth: Some(depth), ..Limits::default() };
         let up_to_depth = Options { engine: EngineChoice::Walk, limits, ..whole_bound.clone() };
 
-        if let Some(killed) = self.killed_in_report(&self.search(within, mutant, &up_to_depth)?, &bound) {
+        if let Some(killed) = self.killed(&violations(&self.search(within, mutant, &up_to_depth)?), &bound) {
             return Ok(killed);
         }
 
         let report = self.search(within, mutant, &whole_bound)?;
-        Ok(if let Some(killed) = self.killed_in_report(&report, &bound) {
+        Ok(if let Some(killed) = self.killed(&violations(&report), &bound) {
             killed
         } else if report.incomplete.is_none() {
             MutantResult::Survived { bound, shows_after: depth }
@@ -200,22 +205,19 @@ impl MutantRunner<'_> {
 
     /// Returns `Killed` with the rules that have the shortest counterexample. Violated rules without a path count only
     /// if no rule has one.
-    fn killed_in_report(&self, report: &Report, bound: &str) -> Option<MutantResult> {
-        let killers = || violated_rules(report).filter(|rule| !self.without.contains(&rule.name));
-        let path_length = killers().filter_map(length_of_path).min();
+    pub(super) fn killed(&self, violations: &[Violation], bound: &str) -> Option<MutantResult> {
+        let killers = || violations.iter().filter(|violation| !self.without.contains(&violation.rule));
+        let path_length = killers().filter_map(|violation| violation.steps).min();
 
-        let shortest = killers().filter(|rule| length_of_path(rule) == path_length);
-        let rules: Vec<String> = shortest.map(|rule| rule.name.clone()).collect();
+        let shortest = killers().filter(|violation| violation.steps == path_length);
+        let rules: Vec<String> = shortest.map(|violation| violation.rule.clone()).collect();
         if rules.is_empty() { None } else { Some(MutantResult::Killed { rules, path_length, bound: bound.to_owned() }) }
     }
 }
 
-fn violated_rules(report: &Report) -> impl Iterator<Item = &RuleReport> {
-    report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated)
-}
-
-fn length_of_path(rule: &RuleReport) -> Option<usize> {
-    rule.path.as_deref().map(<[_]>::len)
+fn violations(report: &Report) -> Vec<Violation> {
+    let violated = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
+    violated.map(|rule| Violation { rule: rule.name.clone(), steps: rule.path.as_deref().map(<[_]>::len) }).collect()
 }
 
 fn last_name(bounds: &[&SurveyBound]) -> String {

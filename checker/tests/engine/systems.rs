@@ -232,7 +232,7 @@ fn a_step_is_described_in_full() {
     let step = &report.findings[0].path[2];
     assert_eq!(step.taken.as_deref(), Some("degrade"));
     let after = Some(r#"{"availability":"Unavailable"}"#.to_owned());
-    assert_eq!(step.changes, [Change { field: "deployment".to_owned(), before: None, after }]);
+    assert_eq!(step.changes, [Change { field: "deployment".to_owned(), before: None, after, lengths: None }]);
     let line =
         LOOM_AGENT.lines().position(|line| line.trim().starts_with("degraded ")).expect("the outcome is declared");
     assert_eq!(step.line, format!("test.rs:{}", line + 1));

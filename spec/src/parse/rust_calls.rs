@@ -28,7 +28,7 @@ pub(super) struct RustCalls {
     results: RefCell<Option<Vec<CallResult>>>,
 }
 
-/// What makes two calls equal.
+/// The parts in which equal calls agree.
 #[derive(PartialEq, Eq)]
 struct WrittenCall {
     text: String,

@@ -179,22 +179,21 @@ impl ValueClasses<'_> {
         renaming
     }
 
-    /// Returns the key by which the search recognises a representative: its rows without the values that nothing reads,
-    /// not even to test their presence.
-    pub(super) fn identity(&self, rows: &[FlatRow]) -> Vec<FlatRow> {
+    /// Returns the rows with only the values of the [core](super::projections).
+    pub(super) fn core(&self, rows: &[FlatRow]) -> Vec<FlatRow> {
         let mut rows = rows.to_vec();
-        self.rewrite(&mut rows, &mut |place, value| if self.of(place).is_unread { None } else { Some(value) });
+        self.rewrite(&mut rows, &mut |place, value| self.projections.is_core(place).then_some(value));
         rows
     }
 
-    /// Sorts rows by everything that renaming keeps. If two rows tie, an arrangement can get several representatives,
+    /// Sorts rows by all that renaming keeps of their core. If two rows tie, an arrangement can get several representatives,
     /// which costs time and hides nothing.
     fn sort_rows(&self, rows: &mut [FlatRow]) {
         if rows.len() < 2 {
             return;
         }
         // Renaming does not keep the order of copied and of equated values, so the keys have only their presence.
-        let mut keys = self.identity(rows);
+        let mut keys = self.core(rows);
         self.rewrite(&mut keys, &mut |place, value| match self.of(place).usage {
             ValueUse::Equated if self.of(place).is_symbolic(&value) => Some(PRESENT),
             ValueUse::Copied => Some(PRESENT),

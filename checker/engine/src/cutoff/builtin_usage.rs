@@ -37,7 +37,7 @@ impl PlaceUsage<'_> {
     }
 
     fn fact(&mut self, place: PlaceId, fact: &Fact) {
-        self.tests_presence[place] |= self.places.all[place].optional && fact.presence != Presence::Either;
+        self.has_presence_fact[place] |= self.places.all[place].optional && fact.presence != Presence::Either;
         if let Known::Record(fields) = &fact.value {
             for (index, field) in fields.iter().enumerate() {
                 self.fact(self.places.record_field(place, index), field);

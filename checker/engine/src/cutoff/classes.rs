@@ -6,6 +6,7 @@
 //! `caller` into one class. A search has a few rows of some entities, and `plan.rows` says how many of each.
 
 use super::plan::SearchPlan;
+use super::projections::Projections;
 use super::usage::PlaceUsage;
 use super::value_class::ValueClass;
 use selvedge_spec::interpret::World;
@@ -18,6 +19,7 @@ pub(super) struct ValueClasses<'a> {
     /// For each place, the index of its class in `all`.
     pub(super) index: PerPlace<usize>,
     pub(super) all: Vec<ValueClass>,
+    pub(super) projections: Projections,
 }
 
 impl<'a> ValueClasses<'a> {
@@ -50,8 +52,9 @@ impl<'a> ValueClasses<'a> {
             }
         }
 
-        let all = members_by_class.into_iter().map(|members| ValueClass::new(places, members, &usage, plan)).collect();
-        Self { places, index, all }
+        let all: Vec<_> = members_by_class.into_iter().map(|members| ValueClass::new(places, members, &usage, plan)).collect();
+        let projections = Projections::new(places, &all, &index, plan.tests_code);
+        Self { places, index, all, projections }
     }
 
     /// Returns the class of a place.

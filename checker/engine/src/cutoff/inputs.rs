@@ -8,12 +8,13 @@
 //! other value. If it is exact, each value of the type is a choice, or else each sample. If it is only copied, one
 //! example is enough.
 
-use super::arrangement::FlatRow;
 use super::classes::ValueClasses;
 use super::gaps::MAX_ORDERED;
+use super::projections::Projection;
 use super::supply::ValueSupply;
 use super::usage::ValueUse;
 use super::value_class::insert_sorted;
+use crate::support::fast_map::Set;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::CommandId;
 use selvedge_spec::places::{FlatValues, PRESENT, PlaceId, PlaceRange, is_within};
@@ -30,13 +31,36 @@ struct EarlierValues<'v> {
 }
 
 impl ValueClasses<'_> {
-    /// Lists an input for each way in which a command's values can relate to each other, to the stored values and to
-    /// the constants; `None` if there are too many.
-    pub(super) fn inputs(&self, command: CommandId, rows: &[FlatRow]) -> Option<Vec<FlatValues>> {
+    /// Lists an input for each way in which a command's values can relate to each other, to the `stored` symbolic values
+    /// of each class and to the constants; `None` if there are too many.
+    pub(super) fn inputs(&self, command: CommandId, stored: &[Vec<Value>]) -> Option<Vec<FlatValues>> {
         let places = self.places.commands[command.0];
-        // For each class that is ordered or equated, the stored values that are no constants.
-        let stored_by_class = self.symbolic_values(rows);
+        let mut inputs = self.inputs_of_projection(places, &[], stored)?;
 
+        // An input that gives each passive place its first choice is listed already.
+        let has_input = |projection: &&Projection| projection.iter().any(|place| places.contains(*place));
+        for projection in self.projections.all.iter().filter(has_input) {
+            let listed: Set<_> = inputs.iter().collect();
+            let mut further = self.inputs_of_projection(places, projection, stored)?;
+            further.retain(|input| !listed.contains(input));
+            inputs.append(&mut further);
+            if inputs.len() > MAX_INPUTS {
+                return None;
+            }
+        }
+
+        let twins: Vec<_> = inputs.iter().filter_map(|input| self.without_unread(places, input)).collect();
+        inputs.extend(twins);
+        Some(inputs)
+    }
+
+    /// Combines the choices for the places that a projection shows. Each other place gets only its first choice.
+    fn inputs_of_projection(
+        &self,
+        places: PlaceRange,
+        projection: &[PlaceId],
+        stored: &[Vec<Value>],
+    ) -> Option<Vec<FlatValues>> {
         // Each pass extends every partial input by each choice for one more place.
         let mut inputs: Vec<FlatValues> = vec![Vec::new()];
         for place in places.iter() {
@@ -46,10 +70,10 @@ impl ValueClasses<'_> {
                 return None;
             }
 
-            let class_index = self.index[place];
+            let count = if self.projections.shows(projection, place) { usize::MAX } else { 1 };
             for partial in &std::mem::take(&mut inputs) {
                 let earlier = EarlierValues { first: places.start, values: partial };
-                for value in self.choices(place, earlier, &stored_by_class[class_index]) {
+                for value in self.choices(place, earlier, &stored[self.index[place]]).into_iter().take(count) {
                     inputs.push([partial.as_slice(), &[value]].concat());
                 }
                 if inputs.len() > MAX_INPUTS {
@@ -57,9 +81,6 @@ impl ValueClasses<'_> {
                 }
             }
         }
-
-        let twins: Vec<_> = inputs.iter().filter_map(|input| self.without_unread(places, input)).collect();
-        inputs.extend(twins);
         Some(inputs)
     }
 

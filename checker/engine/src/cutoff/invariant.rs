@@ -6,6 +6,7 @@ use super::gaps::ValueGap;
 use super::search::ReachedArrangement;
 use super::usage::ValueUse;
 use super::value_class::ValueClass;
+use crate::support::fast_map::Set;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::records::components_of;
 use selvedge_smt::encoding::script::SmtScript;
@@ -39,7 +40,7 @@ pub(super) fn invariant_at(script: &mut SmtScript<'_>, entity: EntityId, moment:
     format!("(invariant {})", arguments.join(" "))
 }
 
-/// Defines the function `invariant`, which is true of a row that has one of the `reached` arrangements.
+/// Defines the function `invariant`, which is true of a row if each of its projections is that of a `reached` arrangement.
 pub(super) fn define_invariant(
     script: &mut SmtScript<'_>,
     entity: EntityId,
@@ -49,14 +50,25 @@ pub(super) fn define_invariant(
     let declare = |function: &RowFunction| format!("({} {})", parameter(script, entity, *function), function.sort());
     let parameters: Vec<_> = parameters(script, entity).iter().map(declare).collect();
     script.text += "; One line for each arrangement. States, variants and strings are numbered from 0.\n";
-    script.text += &format!("(define-fun invariant ({}) Bool (or false\n", parameters.join(" "));
-    for arrangement in reached {
-        let exists = parameter(script, entity, RowFunction::Exists);
-        let formula = match arrangement.rows.first() {
-            None => has_value(exists, false),
-            Some(row) => and(&[vec![exists], arrangement_terms(script, classes, row)].concat()),
-        };
-        script.text += &format!("  {formula}\n");
+    script.text += &format!("(define-fun invariant ({}) Bool (and true\n", parameters.join(" "));
+
+    let core_alone = [Vec::new()];
+    let projections = if classes.projections.all.is_empty() { &core_alone[..] } else { &classes.projections.all };
+    for projection in projections {
+        let is_shown = |place| classes.projections.shows(projection, place);
+        let mut written = Set::default();
+        script.text += "(or false\n";
+        for arrangement in reached {
+            let exists = parameter(script, entity, RowFunction::Exists);
+            let formula = match arrangement.rows.first() {
+                None => has_value(exists, false),
+                Some(row) => and(&[vec![exists], arrangement_terms(script, classes, row, &is_shown)].concat()),
+            };
+            if written.insert(formula.clone()) {
+                script.text += &format!("  {formula}\n");
+            }
+        }
+        script.text += ")\n";
     }
     script.text += "))\n";
 }
@@ -76,13 +88,13 @@ struct SymbolicTerm<'a> {
 /// ```text
 /// (< 0 price 100) (< 0 limit 100) (> limit price)
 /// ```
-fn arrangement_terms(script: &mut SmtScript<'_>, classes: &ValueClasses<'_>, row: &FlatRow) -> Vec<String> {
+fn arrangement_terms(script: &mut SmtScript<'_>, classes: &ValueClasses<'_>, row: &FlatRow, is_shown: &dyn Fn(PlaceId) -> bool) -> Vec<String> {
     let entity = row.entity;
     let mut parts = vec![format!("(= {} {})", parameter(script, entity, RowFunction::State), row.state.0)];
     let mut earlier: Vec<SymbolicTerm<'_>> = Vec::new();
 
     // The places of an entity are consecutive, beginning with its key. The row has an optional value for each of them.
-    for (place, value) in script.places.key(entity).onwards().zip(&row.values) {
+    for (place, value) in script.places.key(entity).onwards().zip(&row.values).filter(|(place, _)| is_shown(*place)) {
         if is_presence_relevant(classes, row, place) {
             parts.push(has_value(parameter(script, entity, RowFunction::Has(place)), value.is_some()));
         }
@@ -112,13 +124,12 @@ fn arrangement_terms(script: &mut SmtScript<'_>, classes: &ValueClasses<'_>, row
 
 /// Returns true if the arrangement of a row says whether a place has a value.
 ///
-/// That is not so if the declaration never reads the place, because the representative then stands for both cases. Nor
-/// is it so for a field of a record that is absent.
+/// That is not so for a field of a record that is absent.
 fn is_presence_relevant(classes: &ValueClasses<'_>, row: &FlatRow, place: PlaceId) -> bool {
     let key = classes.places.key(row.entity);
     let is_present = |record: PlaceId| row.values[record.offset_from(key)].is_some();
     let declared = &classes.places.all[place];
-    declared.optional && !classes.of(place).is_unread && declared.parent.is_none_or(is_present)
+    declared.optional && declared.parent.is_none_or(is_present)
 }
 
 /// States that a symbolic value lies in its gap if its class is ordered, and else that it differs from each constant.

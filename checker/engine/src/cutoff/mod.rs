@@ -48,6 +48,7 @@
 //! | `lists` | find the rules that no search can decide, because they depend on a list |
 //! | `usage`, `builtin_usage`, `classes` | find the distinctions that the declaration makes between the values at its places |
 //! | `value_class`, `supply`, `gaps`, `inputs` | choose the values that stand for all others |
+//! | `projections` | treat the fields that nothing observes one at a time |
 //! | `row_support`, `condition_support`, `references` | find the rows on which a condition or a row depends |
 //! | `rows`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `basis`, `step_limits` | explore one representative of each arrangement |
@@ -72,6 +73,7 @@ mod inputs;
 mod invariant;
 mod lists;
 mod plan;
+mod projections;
 mod proof;
 mod records;
 mod references;
@@ -86,7 +88,7 @@ mod value_class;
 
 use crate::evidence::Evidence;
 use crate::rules::RuleId;
-use plan::SearchPlan;
+use plan::{SearchPlan, SearchedRules};
 use proof::Searcher;
 use records::{SearchRecord, publish};
 
@@ -100,7 +102,7 @@ pub(crate) struct Arrangements {
 impl Arrangements {
     /// Searches for all rules. With `may_pause`, a search that is unlikely to finish gives up early.
     pub(crate) fn search(&mut self, evidence: &mut Evidence<'_>, may_pause: bool) {
-        for plan in plan::plans(evidence) {
+        for plan in plan::plans(evidence, SearchedRules::All) {
             self.records.push(Searcher::new(evidence).carry_out(SearchPlan { may_be_postponed: may_pause, ..plan }));
         }
         publish(&self.records, evidence);
@@ -119,6 +121,7 @@ impl Arrangements {
             // The built-in rules were tested with samples. That is enough unless the user asks for proofs, or some
             // coverage is missing.
             plan.builtin &= evidence.setting.options.unbounded.enabled || !evidence.goals().of_coverage().is_empty();
+            plan.tests_code &= plan.builtin;
             plan.rules.retain(|index| evidence.open().is_undecided(RuleId::declared(*index)));
 
             if plan.builtin || !plan.rules.is_empty() {
@@ -129,4 +132,11 @@ impl Arrangements {
         }
         publish(&self.records, evidence);
     }
+}
+
+/// Searches for the undecided declared rules alone, which needs far fewer steps than the built-in ones do.
+pub(crate) fn search_declared_rules(evidence: &mut Evidence<'_>) {
+    let plans = plan::plans(evidence, SearchedRules::Declared);
+    let records: Vec<_> = plans.into_iter().map(|plan| Searcher::new(evidence).carry_out(plan)).collect();
+    publish(&records, evidence);
 }

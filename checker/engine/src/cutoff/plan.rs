@@ -7,7 +7,8 @@
 
 use super::lists::depends_on_lists;
 use super::rows::RowCutoffs;
-use crate::evidence::{Evidence, Setting};
+use crate::evidence::Evidence;
+use crate::report::SubjectKind;
 use crate::rules::{Builtin, RuleId};
 use selvedge_spec::ir::{Aggregate, EntityId, Expr, RuleBody};
 use selvedge_spec::proof_scope::searched_condition;
@@ -48,6 +49,8 @@ pub(super) struct SearchPlan {
     /// True if the search executes the system under check and decides the built-in rules. Otherwise it uses the
     /// interpreter alone, and only its paths are replayed on the system.
     pub(super) builtin: bool,
+    /// True if it executes a system under check that is not the interpreter.
+    pub(super) tests_code: bool,
     /// The indices of the declared rules.
     pub(super) rules: Vec<usize>,
     /// The maximum number of rows of each entity.
@@ -126,14 +129,24 @@ impl SearchPlan {
     }
 }
 
-/// Plans the searches for the built-in rules, and for the declared ones that are undecided.
-pub(super) fn plans(evidence: &Evidence<'_>) -> Vec<SearchPlan> {
+/// The rules for which searches are planned.
+#[derive(Clone, Copy)]
+pub(super) enum SearchedRules {
+    All,
+    Declared,
+}
+
+/// Plans the searches. Of the declared rules, only the undecided ones get one.
+pub(super) fn plans(evidence: &Evidence<'_>, rules: SearchedRules) -> Vec<SearchPlan> {
     let setting = evidence.setting;
     let first_row_counts = setting.first_row_counts();
     let cutoffs = RowCutoffs::new(setting.places, &first_row_counts);
     let cutoffs_or_reason = || cutoffs.as_ref().map_err(String::clone);
 
-    let mut plans = plans_for_builtin_rules(setting, &|entity| cutoffs_or_reason()?.of_entity(entity));
+    let mut plans = match rules {
+        SearchedRules::All => plans_for_builtin_rules(evidence, &|entity| cutoffs_or_reason()?.of_entity(entity)),
+        SearchedRules::Declared => Vec::new(),
+    };
     for (index, rule) in setting.system_with_logs.rules.iter().enumerate() {
         // This leaves out liveness, coverage, and safety rules that name their bounds.
         let Some(condition) = searched_condition(rule) else { continue };
@@ -164,10 +177,12 @@ pub(super) fn plans(evidence: &Evidence<'_>) -> Vec<SearchPlan> {
 
 /// Plans one search for each entity. If some entity has no cutoff, a single search tests them all.
 fn plans_for_builtin_rules(
-    setting: &Setting<'_>,
+    evidence: &Evidence<'_>,
     cutoff_of: &dyn Fn(EntityId) -> Result<Vec<usize>, String>,
 ) -> Vec<SearchPlan> {
-    let builtin = SearchPlan { builtin: true, ..SearchPlan::default() };
+    let setting = evidence.setting;
+    let tests_code = evidence.ledger.attempt().subject != SubjectKind::Interpreter;
+    let builtin = SearchPlan { builtin: true, tests_code, ..SearchPlan::default() };
     if setting.uses_elements {
         return vec![builtin];
     }

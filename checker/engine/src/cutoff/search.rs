@@ -16,12 +16,12 @@ use super::basis::{Basis, copy_as_basis};
 use super::chains::NarrowGap;
 use super::classes::ValueClasses;
 use super::plan::{PlannedRule, SearchPlan};
+use super::projections::KnownProjections;
 use super::step_limits::{CauseOfGivingUp, CutoffProgress, StepLimits};
 use crate::evidence::Evidence;
 use crate::limits::Stop;
 use crate::rules::RuleId;
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, StateGraph, SystemState, WorldId};
-use crate::support::fast_map::Set;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem};
 use selvedge_spec::places::FlatValues;
@@ -101,8 +101,7 @@ pub(super) struct ArrangementSearch<'s, 'a> {
     pub(super) reached: Vec<ReachedArrangement>,
     /// The number of expanded arrangements.
     expanded: usize,
-    /// The [identity](ValueClasses::identity) of each reached arrangement.
-    known: Set<Vec<FlatRow>>,
+    known: KnownProjections,
     /// An estimate of the memory of `reached` and `known`.
     bytes: usize,
 }
@@ -122,7 +121,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             classes,
             reached: Vec::new(),
             expanded: 0,
-            known: Set::default(),
+            known: KnownProjections::default(),
             bytes: 0,
         }
     }
@@ -207,11 +206,12 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         time.or(size).or(memory)
     }
 
-    /// Adds the arrangement of some rows to the queue, unless it is known or leaves the samples.
+    /// Adds the arrangement of some rows to the queue, unless its projections are known or it leaves the samples.
     fn insert(&mut self, mut rows: Vec<FlatRow>, depth: u32, reached_by: impl FnOnce() -> ReachedBy) {
         let leaves_samples = self.leaves_samples(&rows);
-        let renamed = self.classes.normalise(&mut rows);
-        if !leaves_samples && self.known.insert(self.classes.identity(&rows)) {
+        let classes = self.classes;
+        let renamed = classes.normalise(&mut rows);
+        if !leaves_samples && self.known.insert(classes.places, &classes.projections, classes.core(&rows), &rows) {
             let arrangement = ReachedArrangement { rows, depth, reached_by: reached_by(), renamed };
             self.bytes += estimated_bytes(&arrangement);
             self.reached.push(arrangement);
@@ -276,15 +276,15 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
 
     /// Lists the commands to execute in an arrangement, each with its input.
     fn inputs(&self, rows: &[FlatRow]) -> Result<Vec<(CommandId, FlatValues)>, SearchStop> {
+        let stored = self.classes.symbolic_values(rows);
         let mut all = Vec::new();
         for (index, command) in self.system.commands.iter().enumerate() {
-            // A plan that decides the built-in rules needs every command, even one of an entity for which it has no
-            // rows.
-            let is_needed = self.plan.builtin || self.plan.rows[command.entity.0] > 0;
+            // Faulty code may change these rows by a command that is not declared to touch them.
+            let is_needed = self.plan.tests_code || self.plan.rows[command.entity.0] > 0;
             if !is_needed {
                 continue;
             }
-            let Some(inputs) = self.classes.inputs(CommandId(index), rows) else {
+            let Some(inputs) = self.classes.inputs(CommandId(index), &stored) else {
                 let places = self.classes.places.commands[index];
                 let names = self.classes.names(&|place| places.contains(place) && !self.classes.of(place).is_unread);
                 return Err(SearchStop::TooManyInputs(names));

@@ -38,8 +38,10 @@ pub(super) struct PlaceUsage<'a> {
     pub(super) uses: PerPlace<ValueUse>,
     /// The constants that are recorded at each place. A class has those of all its places.
     pub(super) constants: PerPlace<Vec<Value>>,
-    /// For each place, true if anything depends on its presence.
+    /// For each place, true if anything but a fact depends on its presence.
     pub(super) tests_presence: PerPlace<bool>,
+    /// For each place, true if the search tests a fact about its presence.
+    pub(super) has_presence_fact: PerPlace<bool>,
 }
 
 /// The places and constants that meet in one comparison or assignment.
@@ -59,6 +61,7 @@ impl<'a> PlaceUsage<'a> {
             uses: places.all.with_each(|_| ValueUse::Copied),
             constants: places.all.with_each(|_| Vec::new()),
             tests_presence: places.all.with_each(|_| false),
+            has_presence_fact: places.all.with_each(|_| false),
         };
 
         let mut walk = FlowWalk(&mut usage);

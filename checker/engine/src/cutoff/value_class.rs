@@ -20,6 +20,8 @@ pub(super) struct ValueClass {
     /// The constants, sorted.
     pub(super) constants: Vec<Value>,
     pub(super) supply: ValueSupply,
+    /// True if a guard, a view or a rule depends on the values or on their presence. The facts do not count.
+    pub(super) is_observed: bool,
     /// True if the values are only copied, and nothing even tests whether they are present.
     pub(super) is_unread: bool,
     /// The maximum number of places that one command has in this class.
@@ -42,6 +44,7 @@ impl ValueClass {
             range: first.range,
             constants: Vec::new(),
             supply: ValueSupply::Implicit,
+            is_observed: false,
             is_unread: false,
             inputs_per_command: 0,
         };
@@ -55,10 +58,12 @@ impl ValueClass {
 
         class.add_ends_of_narrower_ranges(places);
         class.constants.retain(|constant| is_within(constant, class.range));
+        let is_presence_tested = class.members.iter().any(|member| usage.tests_presence[*member]);
+        class.is_observed = class.usage != ValueUse::Copied || is_presence_tested;
         class.usage = class.settle_usage(places, plan.builtin);
 
-        let is_presence_tested = class.members.iter().any(|member| usage.tests_presence[*member]);
-        class.is_unread = class.usage == ValueUse::Copied && !is_presence_tested;
+        let has_fact = class.members.iter().any(|member| usage.has_presence_fact[*member]);
+        class.is_unread = class.usage == ValueUse::Copied && !class.is_observed && !has_fact;
         class.choose_values(places, plan);
         class
     }

@@ -14,7 +14,7 @@
 
 use super::Evidence;
 use crate::ledger::Asks;
-use crate::report::Reached;
+use crate::report::{Demands, Reached};
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind, RuleId};
 use crate::state_graph::Cell;
@@ -109,6 +109,10 @@ impl<'e, 'a> Goals<'e, 'a> {
         goals
     }
 
+    fn demands(self) -> &'e Demands {
+        self.evidence.ledger.demands()
+    }
+
     /// Returns true if the coverage that counts has an item.
     fn has_reached(self, has_item: impl Fn(&Reached) -> bool) -> bool {
         let ledger = &*self.evidence.ledger;
@@ -124,14 +128,14 @@ impl<'e, 'a> Goals<'e, 'a> {
         for state in states_or_absent {
             cells.extend(command.answers.at(state).iter().map(|outcome| (id, state, *outcome)));
         }
-        cells.retain(|cell| !self.has_reached(|it| it.cells.contains(cell)) && setting.demands.requires_cell(*cell));
+        cells.retain(|cell| !self.has_reached(|it| it.cells.contains(cell)) && self.demands().requires_cell(*cell));
         cells
     }
 
     fn missing_outcomes(self, id: CommandId) -> Vec<OutcomeId> {
         let setting = self.evidence.setting;
         let is_missing = |outcome: &OutcomeId| {
-            !self.has_reached(|it| it.has_outcome(id, *outcome)) && setting.demands.requires_outcome(id, *outcome)
+            !self.has_reached(|it| it.has_outcome(id, *outcome)) && self.demands().requires_outcome(id, *outcome)
         };
         setting.declared_system.command(id).outcome_ids().filter(is_missing).collect()
     }
@@ -143,7 +147,7 @@ impl<'e, 'a> Goals<'e, 'a> {
         for also in setting.declared_system.command(id).outcomes.iter().flat_map(|outcome| &outcome.also) {
             if let Effect::Move(taken) = also.effect
                 && !self.has_reached(|it| it.moves.contains(&(also.entity().0, taken)))
-                && setting.demands.requires_move(also.entity(), taken)
+                && self.demands().requires_move(also.entity(), taken)
             {
                 goals.push(PathGoal::Move(also.entity(), taken));
             }

@@ -50,7 +50,7 @@ pub(crate) use setting::{MakeSubject, Setting};
 
 use crate::declaration::{CommandError, Declaration};
 use crate::entity_reads::fixed_entity;
-use crate::ledger::{Attempt, Demand, Ledger, Proof, Start};
+use crate::ledger::{Attempt, Demand, Entry, Ledger, Proof, Start};
 use crate::limits::Stop;
 use crate::options::Options;
 use crate::report::{Reached, Report, SubjectKind, report};
@@ -85,6 +85,15 @@ pub(crate) struct Evidence<'a> {
     pub(crate) run_count: usize,
     pub(crate) kept: KeptProofs,
     first_runs: FirstRuns,
+}
+
+/// A violated rule, for a caller that needs no report.
+#[derive(Debug)]
+pub struct Violation {
+    /// The name of the rule.
+    pub rule: String,
+    /// The length of its counterexample; `None` if it has none, as an unreachable `reach`.
+    pub steps: Option<usize>,
 }
 
 /// Begins an attempt in a ledger, with the assumptions of the bound in the options, and hands it to `work`.
@@ -196,6 +205,15 @@ impl<'a> Evidence<'a> {
             return Some(limit);
         }
         if self.sought.iter().any(|rule| self.ledger[*rule].has_path()) { Some(Stop::Violation) } else { None }
+    }
+
+    /// Lists the rules that have a counterexample.
+    pub(crate) fn violations(&self) -> Vec<Violation> {
+        let violation = |entry: &Entry| {
+            let path = entry.paths().find(|path| path.is_counterexample)?;
+            Some(Violation { rule: entry.rule.name.clone(), steps: Some(path.steps.len()) })
+        };
+        self.ledger.entries().iter().filter_map(violation).collect()
     }
 
     /// Reports on this attempt, for a caller that has made no other.

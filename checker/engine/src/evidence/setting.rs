@@ -11,7 +11,6 @@
 use crate::declaration::{CommandError, Declaration};
 use crate::ledger::declared_rule;
 use crate::options::Options;
-use crate::report::Demands;
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{RuleId, RuleRef};
 use crate::simulation::{MessageLogs, Run, Simulation, is_isolated};
@@ -56,8 +55,6 @@ pub(crate) struct Setting<'a> {
     pub(crate) logs: &'a MessageLogs,
     /// The worlds in which runs start.
     pub(crate) first: &'a [World],
-    /// The outcomes, moves and states that the coverage has to reach.
-    pub(crate) demands: Demands<'a>,
     pub(crate) started: Instant,
     /// True if the declaration has sets or operations on lists. Random runs then take the place of most searches.
     pub(crate) uses_elements: bool,
@@ -99,7 +96,6 @@ pub(super) fn with_setting<T>(
         places,
         logs,
         first,
-        demands: Demands::new(system),
         started: Instant::now(),
         uses_elements: uses_elements(system),
         uses_time: system.uses_time(),

@@ -61,8 +61,9 @@ use crate::declaration::Declaration;
 use crate::options::{EngineChoice, Options};
 use crate::rules::{RuleId, rules_of};
 use crate::support::Instant;
-use selvedge_report::report::Reached;
+use selvedge_report::report::{Demands, Reached};
 use selvedge_spec::ir::EntityId;
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Index, IndexMut};
 
@@ -74,6 +75,7 @@ pub(crate) struct Ledger {
     fails_fast: bool,
     pub(crate) started: Instant,
     entries: Vec<Entry>,
+    demands: OnceCell<Demands>,
     /// The furthest search of each declared bound, or the reason why the bound is too large to begin.
     pub(crate) searches: BTreeMap<usize, Result<BoundSearch, String>>,
     /// The last one is in progress.
@@ -101,6 +103,7 @@ impl Ledger {
             fails_fast: options.limits.fail_fast,
             started: Instant::now(),
             entries: rules_of(system).into_iter().enumerate().map(entry).collect(),
+            demands: OnceCell::new(),
             searches: BTreeMap::new(),
             attempts: Vec::new(),
             event_faults: BTreeSet::new(),
@@ -114,6 +117,11 @@ impl Ledger {
     /// Lists the entries in the order of their ids.
     pub(crate) fn entries(&self) -> &[Entry] {
         &self.entries
+    }
+
+    /// Returns the outcomes, moves and states that the coverage has to reach.
+    pub(crate) fn demands(&self) -> &Demands {
+        self.demands.get_or_init(|| Demands::new(&self.declaration.system))
     }
 
     /// Returns the search of a declared bound, if it has begun.

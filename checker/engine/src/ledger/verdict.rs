@@ -19,6 +19,7 @@ use crate::rules::{Builtin, Kind};
 use crate::verdict::Verdict;
 use selvedge_report::report::{Coverage, PermanentRows, Reached, Share, coverage_within};
 use selvedge_spec::ir::CommandId;
+use std::cell::OnceCell;
 
 /// What the caller asks a check to show.
 #[derive(Clone)]
@@ -68,8 +69,7 @@ pub(crate) enum Ground<'l> {
 pub(crate) struct Judge<'l> {
     pub(crate) ledger: &'l Ledger,
     pub(crate) demand: &'l Demand,
-    /// The coverage of all searches and attempts that count.
-    pub(crate) coverage: Coverage,
+    coverage: OnceCell<Coverage>,
 }
 
 impl Demand {
@@ -90,17 +90,22 @@ impl Demand {
 
 impl<'l> Judge<'l> {
     pub(crate) fn new(ledger: &'l Ledger, demand: &'l Demand) -> Self {
-        let mut judge = Self { ledger, demand, coverage: Coverage::default() };
-        let mut reached = Reached::default();
-        for search in ledger.searches.values().flatten().filter(|search| judge.counts_coverage_of(search.bound)) {
-            reached.extend(&search.reached);
-        }
-        if demand.counts_attempts() {
-            ledger.attempts.iter().for_each(|attempt| reached.extend(&attempt.reached));
-        }
+        Self { ledger, demand, coverage: OnceCell::new() }
+    }
 
-        judge.coverage = judge.coverage_of(&reached, demand.main);
-        judge
+    /// Returns the coverage of all searches and attempts that count.
+    pub(crate) fn coverage(&self) -> &Coverage {
+        self.coverage.get_or_init(|| {
+            let mut reached = Reached::default();
+            let searches = self.ledger.searches.values().flatten();
+            for search in searches.filter(|search| self.counts_coverage_of(search.bound)) {
+                reached.extend(&search.reached);
+            }
+            if self.demand.counts_attempts() {
+                self.ledger.attempts.iter().for_each(|attempt| reached.extend(&attempt.reached));
+            }
+            self.coverage_of(&reached, self.demand.main)
+        })
     }
 
     /// Judges a rule. Returns `None` if the check claims nothing about it: the caller or its `within` leaves it out, or
@@ -303,7 +308,7 @@ impl<'l> Judge<'l> {
         let is_limited = entry.rule.kind != Kind::Builtin && !self.needs_proof(entry);
         match bound.and_then(|bound| self.ledger.search(bound)) {
             Some(search) if is_limited => share(&self.coverage_of(&search.reached, bound), covered).missing.clone(),
-            _ => share(&self.coverage, covered).missing.clone(),
+            _ => share(self.coverage(), covered).missing.clone(),
         }
     }
 
@@ -311,7 +316,7 @@ impl<'l> Judge<'l> {
     pub(crate) fn coverage_of(&self, reached: &Reached, bound: Option<usize>) -> Coverage {
         let system = &self.ledger.declaration.lowered;
         let permanent = bound.map(|bound| PermanentRows::new(system, &system.bounds[bound])).unwrap_or_default();
-        coverage_within(system, &permanent, &reached.cells, &reached.moves, &reached.states)
+        coverage_within(self.ledger.demands(), &permanent, reached.clone())
     }
 }
 

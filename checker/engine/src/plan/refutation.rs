@@ -1,15 +1,15 @@
 //! Seeks violations in *mutants*: copies of a declaration with one change each, such as a weakened guard.
 //!
 //! There are hundreds of them, so each gets only a few cheap methods with small budgets. A violation that is found is
-//! real, but finding none proves nothing. No proofs are sought, because they rest on the static analysis, which a mutant
-//! has not passed.
+//! real, but finding none proves nothing: proofs rest on the static analysis, which a mutant has not passed.
 
-use crate::bounded::{report_on, search_bound};
+use crate::bounded::{ledger_of, search_bound};
+use crate::cutoff::search_declared_rules;
 use crate::declaration::{CommandError, Declaration};
 use crate::derived_bounds::{MAX_SMALL_ROWS, small_bound};
-use crate::evidence::{Purpose, interpreter, with_evidence};
+use crate::evidence::{Evidence, Purpose, interpreter, with_evidence};
+use crate::ledger::Judge;
 use crate::options::{EngineChoice, Options};
-use crate::report::Report;
 use crate::runs::with_runs;
 use crate::support::numbers::{grouped, plural};
 use crate::verdict::Verdict;
@@ -22,6 +22,15 @@ const CHOSEN_STEPS: u128 = 20_000;
 
 /// The steps that all other bounds share, declared or derived.
 const FURTHER_STEPS: u128 = 10_000;
+
+/// The maximum number of arrangements of a declaration whose mutants get such a search.
+const MAX_ARRANGEMENTS: usize = 500;
+
+/// The maximum number of steps of that search.
+const MAX_ARRANGEMENT_STEPS: u128 = 50_000;
+
+/// A mutant may have this many times the arrangements of its declaration.
+const ARRANGEMENT_GROWTH: usize = 4;
 
 /// The number of random runs.
 const RUNS: usize = 20;
@@ -42,6 +51,17 @@ pub struct RefutationPlan {
     /// declaration again.
     derived: Vec<Bound>,
     has_runs: bool,
+    /// The maximum number of arrangements of a mutant; `None` unless a short search of them proves the declaration.
+    arrangements: Option<usize>,
+}
+
+/// The result of a search of arrangements.
+struct Arranged {
+    broken: Vec<String>,
+    /// True if each rule has a counterexample, or has none in any arrangement.
+    is_decided: bool,
+    count: usize,
+    steps: u128,
 }
 
 impl RefutationPlan {
@@ -52,7 +72,7 @@ impl RefutationPlan {
     /// If a bound that is not ignored is unknown, or the declaration is too large.
     pub fn new(declaration: &Declaration, options: Options) -> Result<Self, CommandError> {
         let system = &declaration.lowered;
-        let mut plan = Self { options, chosen: None, others: Vec::new(), derived: Vec::new(), has_runs: true };
+        let mut plan = Self { options, chosen: None, others: Vec::new(), derived: Vec::new(), has_runs: true, arrangements: None };
 
         // Zones and the rows of messages rest on the static analysis too.
         if plan.options.unbounded.enabled || system.uses_time() || system.command_with_sender().is_some() {
@@ -71,6 +91,12 @@ impl RefutationPlan {
             let bounds = (1..=MAX_SMALL_ROWS).filter_map(|rows| small_bound(evidence, rows));
             plan.derived.extend(bounds.map(|derived| derived.bound().clone()));
         })?;
+
+        let rules: Vec<_> = system.rules.iter().filter(|rule| needs_no_bound(rule)).map(|rule| rule.name.text.clone()).collect();
+        let arranged = plan.arrange(declaration, &rules, MAX_ARRANGEMENTS)?;
+        if !rules.is_empty() && arranged.is_decided && arranged.steps <= MAX_ARRANGEMENT_STEPS {
+            plan.arrangements = Some(ARRANGEMENT_GROWTH * arranged.count);
+        }
 
         // A search executes every command at least once.
         for bounds in [&mut plan.others, &mut plan.derived] {
@@ -92,6 +118,9 @@ impl RefutationPlan {
         if let Some(bound) = &self.chosen {
             parts.push(format!("up to {} steps within `{}`", grouped(CHOSEN_STEPS), bound.name));
         }
+        if let Some(count) = self.arrangements {
+            parts.push(format!("up to {}", plural(count, "arrangement")));
+        }
         if self.has_runs {
             parts.push(plural(RUNS, "random run"));
         }
@@ -103,19 +132,28 @@ impl RefutationPlan {
         format!("in {}", parts.join(", "))
     }
 
-    /// Applies the methods in the order of a check until one refutes some of the named rules, and returns these.
+    /// Applies the methods in turn until one refutes some of the named rules, and returns these.
     ///
     /// # Errors
     /// If a bound or the declaration is too large.
     pub fn refuted(&self, declaration: &Declaration, rules: &[String]) -> Result<Vec<String>, CommandError> {
-        // The chosen bound judges all named rules. Runs and derived bounds judge those that need no bound.
-        let bound_free_rules = those_of(rules, declaration, needs_no_bound);
+        // The chosen bound judges all named rules. Arrangements, runs and derived bounds judge those that need no bound.
+        let mut bound_free_rules = those_of(rules, declaration, needs_no_bound);
         // The other declared bounds judge no rule that asks for an example: one that they lack may lie in another.
         let universal_rules = those_of(rules, declaration, is_universal);
         let share = FURTHER_STEPS / self.further_bounds().max(1) as u128;
 
         let mut found = Vec::new();
-        if let Some(bound) = &self.chosen {
+        if let Some(count) = self.arrangements {
+            let arranged = self.arrange(declaration, &bound_free_rules, count)?;
+            found = arranged.broken;
+            if arranged.is_decided {
+                bound_free_rules.clear();
+            }
+        }
+        if let Some(bound) = &self.chosen
+            && found.is_empty()
+        {
             found = self.refute_within(declaration, bound, CHOSEN_STEPS, rules)?;
         }
         for bound in &self.others {
@@ -130,6 +168,26 @@ impl RefutationPlan {
             found = self.refute_within_derived(declaration, share, &bound_free_rules)?;
         }
         Ok(found)
+    }
+
+    /// Searches up to `count` arrangements, until the first violation.
+    fn arrange(&self, declaration: &Declaration, rules: &[String], count: usize) -> Result<Arranged, CommandError> {
+        let mut options = self.options.clone();
+        options.limits.worlds = Some(count);
+        options.limits.fail_fast = true;
+
+        let is_sought = |name: &str| rules.iter().any(|rule| rule == name);
+        let purpose = Purpose::Violation { selected: &is_sought, sought: &is_sought };
+        with_evidence(declaration, &options, &interpreter, purpose, |evidence| {
+            search_declared_rules(evidence);
+            let attempt = evidence.ledger.attempt();
+            Arranged {
+                broken: broken_among(evidence, rules),
+                is_decided: !evidence.open().has_safety(),
+                count: usize::try_from(attempt.worlds).unwrap_or(count),
+                steps: attempt.steps,
+            }
+        })
     }
 
     fn refute_within_derived(
@@ -170,7 +228,11 @@ impl RefutationPlan {
         let steps_per_world = command_count(&declaration.lowered, bound).max(1);
         options.limits.worlds = usize::try_from(steps.div_ceil(steps_per_world)).ok();
         let result = search_bound(declaration, &options, Box::new(interpreter))?;
-        Ok(violated(report_on(declaration, &options, result), rules))
+        let (ledger, demand) = ledger_of(declaration, &options, result);
+        let judge = Judge::new(&ledger, &demand);
+        let asked = ledger.entries().iter().filter(|entry| rules.contains(&entry.rule.name));
+        let violated = asked.filter(|entry| judge.verdict(entry).is_some_and(|it| it.verdict == Verdict::Violated));
+        Ok(violated.map(|entry| entry.rule.name.clone()).collect())
     }
 
     fn refute_by_runs(&self, declaration: &Declaration, rules: &[String]) -> Result<Vec<String>, CommandError> {
@@ -179,7 +241,7 @@ impl RefutationPlan {
         with_runs(declaration, &self.options, &interpreter, purpose, |mut runs| {
             runs.run_up_to(RUNS);
             runs.search_guided_within(GUIDED_WORK);
-            violated(runs.evidence.report(), rules)
+            broken_among(runs.evidence, rules)
         })
     }
 }
@@ -195,9 +257,8 @@ fn is_universal(rule: &Rule) -> bool {
     matches!(rule.kind, RuleKind::Always | RuleKind::Never | RuleKind::Eventually)
 }
 
-fn violated(report: Report, rules: &[String]) -> Vec<String> {
-    let violated = report.rules.into_iter().filter(|rule| rule.verdict == Verdict::Violated);
-    violated.map(|rule| rule.name).filter(|name| rules.contains(name)).collect()
+fn broken_among(evidence: &Evidence<'_>, rules: &[String]) -> Vec<String> {
+    evidence.violations().into_iter().map(|violation| violation.rule).filter(|name| rules.contains(name)).collect()
 }
 
 /// Returns true if a random run can refute a rule. A run is finite, so it refutes only `always` and `never`. It keeps

@@ -67,7 +67,7 @@ pub(super) fn contributions(judge: &Judge<'_>, main: &BoundSearch) -> String {
         };
     }
 
-    if judge.demand.counts_attempts() && lack.supply(&judge.coverage.reached, |entry| entry.exercised > 0) {
+    if judge.demand.counts_attempts() && lack.supply(&judge.coverage().reached, |entry| entry.exercised > 0) {
         text += "; coverage includes paths beyond the bounds";
     }
     text + &partly_searched(judge)

@@ -42,7 +42,8 @@ pub(crate) fn report(ledger: &Ledger, demand: &Demand) -> Report {
 }
 
 fn without_sizes(judge: &Judge<'_>) -> Report {
-    let Judge { ledger, demand, coverage } = judge;
+    let Judge { ledger, demand, .. } = judge;
+    let coverage = judge.coverage();
     let declaration = &ledger.declaration;
     let beyond_bound = || UnboundedReport {
         scopes: Vec::new(),
@@ -71,7 +72,7 @@ fn without_sizes(judge: &Judge<'_>) -> Report {
         steps: 0,
         depth: 0,
         coverage: coverage.clone(),
-        cells: CellReport::all(&declaration.lowered, |cell| coverage.reached.cells.contains(cell)),
+        cells: CellReport::all(&declaration.lowered, coverage),
         rules: Vec::new(),
         not_applicable: Vec::new(),
         unselected_rules: Vec::new(),

@@ -5,10 +5,9 @@
 use super::inputs::RandomInputs;
 use super::{RandomRuns, with_runs};
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{MakeSubject, Purpose, interpreter};
+use crate::evidence::{MakeSubject, Purpose, Violation, interpreter};
 use crate::ledger::Origin;
 use crate::options::Options;
-use crate::report::Report;
 use crate::simulation::{Run, RunStep};
 use selvedge_report::declaration::without_text;
 use selvedge_spec::interpret::{Input, World, step_at};
@@ -27,6 +26,9 @@ const MAX_MISSES: usize = 50;
 
 /// The index of each mutant that is neither caught nor given up, with its number of [misses](MAX_MISSES).
 type OpenMutants = BTreeMap<usize, usize>;
+
+/// Commands, by the world before them.
+type Examples = BTreeMap<World, BTreeSet<(CommandId, Input)>>;
 
 /// The number of runs that seek a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,8 +50,7 @@ pub struct ChangedCommands<'a> {
     pub make: MakeSubject<'a>,
 }
 
-/// Executes the random runs of a check without a bound, until one breaks a rule that `is_sought`. Only the violations of
-/// the report have a meaning.
+/// Executes the random runs of a check without a bound, until one breaks a rule that `is_sought`.
 ///
 /// # Errors
 /// As a check without a bound.
@@ -59,18 +60,18 @@ pub fn seek_violation(
     make: MakeSubject<'_>,
     is_sought: &dyn Fn(&str) -> bool,
     effort: RunEffort,
-) -> Result<Report, CommandError> {
+) -> Result<Vec<Violation>, CommandError> {
     with_runs(declaration, options, make, Purpose::violation_of(is_sought), |mut runs| {
         runs.explore();
         if effort == RunEffort::Longest {
             runs.run_longest();
         }
-        runs.evidence.report()
+        runs.evidence.violations()
     })
 }
 
 /// Seeks violations for several mutants in many further runs, which are drawn once for all. A mutant executes only those
-/// in which one of its commands has another result. `is_caught` gets its index and the report of such a run.
+/// in which one of its commands has another result. `is_caught` gets its index and the violations of such a run.
 ///
 /// # Errors
 /// As [`seek_violation`].
@@ -79,12 +80,12 @@ pub fn seek_violations_together(
     options: &Options,
     mutants: &[ChangedCommands<'_>],
     is_sought: &dyn Fn(&str) -> bool,
-    is_caught: &mut dyn FnMut(usize, &Report) -> bool,
+    is_caught: &mut dyn FnMut(usize, &[Violation]) -> bool,
 ) -> Result<(), CommandError> {
     let execute = |mutant: usize, run: &Run| {
         with_runs(declaration, options, mutants[mutant].make, Purpose::violation_of(is_sought), |runs| {
             runs.evidence.follow(run.clone(), Origin::Run);
-            runs.evidence.report()
+            runs.evidence.violations()
         })
     };
 
@@ -118,30 +119,30 @@ pub fn seek_violations_together(
     })?
 }
 
-/// Returns examples of commands, each with the world before it: the steps of runs to as many cells as possible, and
+/// Returns examples of commands: the steps of runs to as many cells as possible, and
 /// then each command for each row at the end of such a run. The worlds also have rows of hidden entities, after those
 /// of the declared ones. There are no examples if a check of the system cannot begin.
 #[must_use]
-pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
+pub fn example_steps(system: &System) -> Examples {
     let declaration = without_text(LoweredSystem::without_messages(system.as_declared().clone()));
     let collect = |mut runs: RandomRuns<'_, '_>| {
         runs.explore();
 
-        let mut examples = BTreeSet::new();
-        let mut ends = Vec::new();
+        let mut examples = Examples::new();
+        let mut ends = BTreeSet::new();
         for run in &runs.corpus.runs_to_new_cells {
             let mut simulation = runs.setting.simulation(run.first);
             for step in &run.steps {
                 if let RunStep::Command(id, input) = step {
-                    examples.insert((simulation.world.clone(), *id, input.clone()));
+                    examples.entry(simulation.world.clone()).or_default().insert((*id, input.clone()));
                 }
                 simulation.take(step);
             }
-            ends.push(simulation.world);
+            ends.insert(simulation.world);
         }
 
-        add_examples_for_all_rows(runs.setting.declared_system, &ends, &mut examples);
-        examples.into_iter().collect()
+        add_examples_for_all_rows(runs.setting.declared_system, ends, &mut examples);
+        examples
     };
     with_runs(&declaration, &Options::default(), &interpreter, Purpose::violation_of(&|_| false), collect)
         .unwrap_or_default()
@@ -149,17 +150,19 @@ pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
 
 /// Sends each command of the examples to each row of some worlds. No run sends a message to a row that cannot have
 /// caused it, but the command has an answer for that too.
-fn add_examples_for_all_rows(system: &System, worlds: &[World], examples: &mut BTreeSet<(World, CommandId, Input)>) {
-    let input_by_command: BTreeMap<_, _> = inserted(examples.iter().map(|(_, id, input)| (*id, input.clone())));
+fn add_examples_for_all_rows(system: &System, worlds: BTreeSet<World>, examples: &mut Examples) {
+    let input_by_command: BTreeMap<_, _> = inserted(examples.values().flatten().cloned());
     for world in worlds {
+        let mut commands = Vec::new();
         for (id, input) in &input_by_command {
             let command = system.command(*id);
             for row in world.rows(command.entity) {
                 let mut input = input.clone();
                 input.0[command.key_input] = Some(row.key.clone());
-                examples.insert((world.clone(), *id, input));
+                commands.push((*id, input));
             }
         }
+        examples.entry(world).or_default().extend(commands);
     }
 }
 

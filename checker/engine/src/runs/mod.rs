@@ -27,6 +27,7 @@
 //! | `aimed` | runs towards the command that a mutant has changed |
 //! | `shrinking` | makes a long run shorter by other numbers |
 //! | `alone` | the runs without other methods, for `selvedge mutants` and the test vectors |
+//! | `known_steps` | finds the first step at which a mutant differs |
 //! | `probes` | single steps from made-up rows, as a test of generated code |
 
 mod acceleration;
@@ -36,6 +37,7 @@ mod boundaries;
 mod guided;
 mod hangs;
 mod inputs;
+pub(crate) mod known_steps;
 mod lassos;
 mod odds;
 mod probes;

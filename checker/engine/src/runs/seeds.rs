@@ -26,11 +26,7 @@ impl RandomRuns<'_, '_> {
         let mut short = Vec::new();
         let affordable = self.corpus.runs_to_new_cells.iter().rev().filter(|run| run.steps.len() <= MAX_STEPS);
         for run in affordable.take(MAX_CELLS).take_while(|_| self.evidence.stop().is_none()) {
-            let mut run = run.clone();
-            let Some(last) = run.steps.pop() else { continue };
-            let mut run = self.shortened_before(run, &last);
-            run.steps.push(last);
-
+            let run = self.shortened_to_cell(run.clone());
             let small = with_small_numbers(self.setting.declared_system, run.clone());
             if self.last_cells(&small) == self.last_cells(&run) {
                 short.push(small);
@@ -38,6 +34,14 @@ impl RandomRuns<'_, '_> {
             short.push(run);
         }
         short
+    }
+
+    /// Drops the steps of a run without which its last one gets the same answer.
+    pub(super) fn shortened_to_cell(&self, mut run: Run) -> Run {
+        let Some(last) = run.steps.pop() else { return run };
+        let mut run = self.shortened_before(run, &last);
+        run.steps.push(last);
+        run
     }
 
     /// Returns the shortest known run to each outcome.

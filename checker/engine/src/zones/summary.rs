@@ -14,51 +14,41 @@
 use super::ZoneCheck;
 use crate::explored::{Explored, Method};
 use crate::limits::Stop;
-use crate::report::coverage;
+use crate::report::{Reached, coverage};
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{Kind, RuleId, RuleRef, RuleResult, TimerRule};
 use crate::search::Observation;
-use crate::state_graph::Cell;
-use selvedge_spec::ir::{LoweredSystem, MoveId, Rule, StateId, System};
+use selvedge_spec::ir::{LoweredSystem, Rule, System};
 use std::collections::BTreeSet;
 
-/// The cells, moves and states that real runs have reached.
-#[derive(Default)]
-struct ReachedItems {
-    cells: BTreeSet<Cell>,
-    moves: BTreeSet<(usize, MoveId)>,
-    states: BTreeSet<(usize, StateId)>,
+/// Collects the cells, moves and states among some observations.
+fn reached_in<'o>(observations: impl IntoIterator<Item = &'o Observation>) -> Reached {
+    let mut reached = Reached::default();
+    for observation in observations {
+        match *observation {
+            Observation::Cell(cell) => reached.cells.insert(cell),
+            Observation::Move(entity, taken) => reached.moves.insert((entity, taken)),
+            Observation::State(entity, state) => reached.states.insert((entity, state)),
+            Observation::Decides(_) | Observation::Fails(_) | Observation::Exercises(_) => false,
+        };
+    }
+    reached
 }
 
-impl ReachedItems {
-    fn of<'o>(observations: impl IntoIterator<Item = &'o Observation>) -> Self {
-        let mut reached = Self::default();
-        for observation in observations {
-            match *observation {
-                Observation::Cell(cell) => reached.cells.insert(cell),
-                Observation::Move(entity, taken) => reached.moves.insert((entity, taken)),
-                Observation::State(entity, state) => reached.states.insert((entity, state)),
-                Observation::Decides(_) | Observation::Fails(_) | Observation::Exercises(_) => false,
-            };
-        }
-        reached
-    }
-
-    /// Counts the items that the rules about coverage ask for and that were not reached.
-    fn missing(&self, system: &LoweredSystem) -> usize {
-        let all = coverage(system, &self.cells, &self.moves, &self.states);
-        [all.outcomes, all.moves, all.states, all.cells].iter().map(|share| share.missing.len()).sum()
-    }
+/// Counts the items that the rules about coverage ask for and that were not reached.
+fn count_missing(system: &LoweredSystem, reached: Reached) -> usize {
+    let all = coverage(system, reached);
+    [all.outcomes, all.moves, all.states, all.cells].iter().map(|share| share.missing.len()).sum()
 }
 
 impl ZoneCheck<'_> {
-    fn reached(&self) -> ReachedItems {
-        ReachedItems::of(&self.confirmed.observations)
+    fn reached(&self) -> Reached {
+        reached_in(&self.confirmed.observations)
     }
 
     /// Returns true if real runs have reached everything that the rules about coverage ask for.
     pub(super) fn is_covered(&self) -> bool {
-        self.reached().missing(&self.task.system) == 0
+        count_missing(&self.task.system, self.reached()) == 0
     }
 
     /// Returns true if a real run has shown an observation.
@@ -86,8 +76,8 @@ impl ZoneCheck<'_> {
         }
 
         // The others are about coverage, and matter only if it asks for them.
-        let missing_with_them = ReachedItems::of(real.union(observations)).missing(system);
-        missing_with_them < self.reached().missing(system)
+        let missing_with_them = count_missing(system, reached_in(real.union(observations)));
+        missing_with_them < count_missing(system, self.reached())
     }
 
     /// Returns the result. A rule stays open if zones showed something about it that no real run did.
@@ -100,7 +90,7 @@ impl ZoneCheck<'_> {
             self.stop = Some(Stop::Undecided);
         }
 
-        let ReachedItems { cells, moves, states } = self.reached();
+        let Reached { cells, moves, states } = self.reached();
         Explored {
             worlds: self.zones,
             steps: self.steps.into(),

@@ -4,8 +4,8 @@ use crate::html::markup::{code, codes, prose, text, verdict};
 use crate::html::path::{PathEnd, path_section};
 use crate::html::rules::meaning;
 use selvedge_report::numbers::plural;
-use selvedge_report::report::phrases::{on_one_line, reason, short_step, steps_on_one_line, undecided_reason};
-use selvedge_report::report::{Report, RuleReport, StepReport};
+use selvedge_report::report::phrases::{on_one_line, reason, undecided_reason};
+use selvedge_report::report::{Report, RuleReport, StepReport, Wording};
 use selvedge_report::verdict::Verdict;
 use std::fmt::Write as _;
 
@@ -39,16 +39,17 @@ fn counterexample(rule: &RuleReport) -> serde_json::Value {
 /// `twin` is an earlier rule with the same counterexample.
 fn failure(out: &mut String, report: &Report, rule: &RuleReport, twin: Option<&RuleReport>) {
     let word = rule.verdict.word();
-    let place = report.deciding_line(rule);
+    let place = report.rule_line(rule);
     let _ = writeln!(
         out,
         "<article class=\"case b-{word}\"><h4>{} {} {}</h4>\n<p>{}</p>\n<p class=\"reason\">{}</p>\n\
-         <p class=\"line\">{}</p>",
+         <p class=\"line\">{} {}</p>",
         verdict(rule.verdict),
         text(rule.kind.word()),
         code(&rule.name),
         meaning(report, rule),
         prose(&reason(report, rule)),
+        if report.declared(rule).is_some() { "declared at" } else { "built in, for the declaration at" },
         code(&format!("{}:{}", place.path, place.line)),
     );
 
@@ -72,7 +73,7 @@ fn violating_path(report: &Report, rule: &RuleReport, path: &[StepReport]) -> St
         Some(start) => format!("repeats from step {}", start + 1),
     };
     let ending = PathEnd { class: "broken", text: last_words, loop_from: rule.loop_from };
-    path_section(path, &format!("{kind} that violates {}", rule.name), &ending)
+    path_section(report, path, &format!("{kind} that violates {}", rule.name), &ending)
 }
 
 /// The hazards, each in a collapsed section.
@@ -89,10 +90,11 @@ pub(super) fn hazards(report: &Report) -> String {
             code(&finding.name),
             plural(finding.path.len(), "step"),
             prose(&on_one_line(&finding.says)),
-            text(&steps_on_one_line(&finding.path, short_step))
+            text(&Wording::new(report, &finding.path).in_short(&finding.path))
         );
         let ending = PathEnd { class: "danger", text: format!("here: {}", finding.name), loop_from: None };
         out.push_str(&path_section(
+            report,
             &finding.path,
             &format!("{} to {}", report.path_title(&finding.name), finding.name),
             &ending,

@@ -1,8 +1,9 @@
 //! Coverage tables. Every cell states its status in words; colour only repeats it.
 
 use crate::html::markup::{HtmlTable, code, text};
+use crate::html::written::outcome_name;
 use selvedge_report::report::{CellReport, CellStatus, Report};
-use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, System};
+use selvedge_spec::ir::EntityId;
 use std::fmt::Write as _;
 
 /// One table for each entity: a row for each outcome, a column for each state.
@@ -22,6 +23,9 @@ fn legend(report: &Report) -> String {
         (CellStatus::NeverReached, "it can answer there, and did not within the bound"),
         (CellStatus::Impossible, "the declaration excludes it there"),
     ];
+    if count(CellStatus::NotRequired) > 0 {
+        entries.push((CellStatus::NotRequired, "it did not answer there, and need not, so the total leaves it out"));
+    }
     if count(CellStatus::Unforeseen) > 0 {
         entries.push((CellStatus::Unforeseen, "it answered where the declaration excludes it"));
     }
@@ -48,23 +52,19 @@ fn heat_map(report: &Report, id: EntityId) -> String {
         let [first, ..] = row else { continue };
         if command != Some(first.command) {
             command = Some(first.command);
-            table.group(&code(system.command(first.command).name.as_str()));
+            table.group(&code(system.command(first.command).written.as_str()));
         }
-        let name = code(outcome(system, first.command, first.outcome));
+        let name = code(&outcome_name(system, system.command(first.command), first.outcome));
         table.row(&name, row.iter().map(|cell| (class(cell.seen), shown(cell.seen))));
     }
     table.finish()
-}
-
-fn outcome(system: &System, command: CommandId, outcome: OutcomeId) -> &str {
-    &system.command(command).outcome(outcome).wire
 }
 
 fn class(seen: CellStatus) -> &'static str {
     match seen {
         CellStatus::Reached => "c-reached",
         CellStatus::NeverReached => "c-never",
-        CellStatus::Impossible => "c-impossible",
+        CellStatus::NotRequired | CellStatus::Impossible => "c-impossible",
         CellStatus::Unforeseen => "c-unforeseen",
     }
 }
@@ -73,7 +73,7 @@ fn class(seen: CellStatus) -> &'static str {
 fn shown(seen: CellStatus) -> String {
     let sign = match seen {
         CellStatus::Reached => "●",
-        CellStatus::NeverReached => "○",
+        CellStatus::NeverReached | CellStatus::NotRequired => "○",
         CellStatus::Impossible => "–",
         CellStatus::Unforeseen => "✕",
     };

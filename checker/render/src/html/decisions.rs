@@ -1,8 +1,9 @@
 //! The declaration as tables: each command's outcomes, and the facts proved for each state.
 
 use crate::html::markup::{HtmlTable, code, codes, plain, prose, text};
+use crate::html::written::outcome_name;
 use selvedge_report::report::Report;
-use selvedge_spec::ir::{Command, Effect, Entity, EntityId, Outcome, OutcomeId};
+use selvedge_spec::ir::{Command, Effect, Entity, EntityId, Outcome, OutcomeId, System};
 use selvedge_spec::print::Printer;
 use std::fmt::Write as _;
 
@@ -11,26 +12,27 @@ pub(super) fn tables(report: &Report) -> String {
     let system = &*report.declaration.system;
     let mut out = String::from("<p>Outcomes are tried in this order: the first whose condition holds answers.</p>\n");
     for command in &system.commands {
-        let _ = writeln!(out, "<h4>{}</h4>", code(&command.name.text));
+        let _ = writeln!(out, "<h4>{}</h4>", code(&command.written.text));
         if !command.docs.is_empty() {
             let _ = writeln!(out, "<p>{}</p>", prose(&command.docs));
         }
         let printer = Printer::new(system).in_command(command);
-        out.push_str(&table(command, system.entity(command.entity), &printer));
+        out.push_str(&table(system, command, &printer));
     }
     out
 }
 
-fn table(command: &Command, entity: &Entity, printer: &Printer<'_>) -> String {
+fn table(system: &System, command: &Command, printer: &Printer<'_>) -> String {
+    let entity = system.entity(command.entity);
     let head = ["Outcome", "When", "The row", "Event or error", "Answers in"];
-    let mut table = HtmlTable::new("decisions stacked", &format!("Outcomes of {}", command.name), head);
+    let mut table = HtmlTable::new("decisions stacked", &format!("Outcomes of {}", command.written), head);
     for (index, outcome) in command.outcomes.iter().enumerate() {
         let with_values = true;
         let row_effects = printer.row_effects(outcome, with_values);
         // The full list begins with the effects on the row, which have a column of their own.
         let message = codes(printer.effects_in_full(outcome).into_iter().skip(row_effects.len()));
         table.row(
-            &format!("{}. {}", index + 1, code(&outcome.wire)),
+            &format!("{}. {}", index + 1, code(&outcome_name(system, command, OutcomeId(index)))),
             [
                 plain(code(&printer.guard(outcome.guard.as_ref()))),
                 plain(row_change(entity, outcome, &row_effects)),

@@ -26,7 +26,7 @@ struct Matrix {
 fn commands(system: &System, id: EntityId) -> Matrix {
     let entity = system.entity(id);
     let legal = |command| entity.state_ids().map(|state| system.is_legal(command, state)).collect();
-    let rows = system.commands_on(id).map(|(command, declared)| (declared.name.text.clone(), legal(command)));
+    let rows = system.commands_on(id).map(|(command, declared)| (declared.written.text.clone(), legal(command)));
     Matrix { what: "(command, state)", rows: rows.collect(), columns: columns(entity) }
 }
 

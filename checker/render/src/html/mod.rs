@@ -13,9 +13,10 @@ mod rules;
 mod sequence;
 mod stamp;
 mod summary;
-mod written_rule;
+mod written;
 
 pub use sequence::sequence_diagram;
+pub use written::rule_condition;
 
 use markup::text;
 use selvedge_report::numbers::plural;

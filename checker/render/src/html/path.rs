@@ -3,7 +3,7 @@
 use crate::html::markup::{HtmlTable, code, plain, prose, text};
 use crate::html::sequence;
 use selvedge_report::report::phrases::{step_result, value_or_absent};
-use selvedge_report::report::{PathPart, StepReport, abridged};
+use selvedge_report::report::{PathPart, Report, StepReport, Wording, abridged};
 use std::fmt::Write as _;
 
 /// The line before the steps of a cycle.
@@ -20,11 +20,13 @@ pub(super) struct PathEnd {
 }
 
 /// The sequence diagram of an abridged path, and the list of its steps.
-pub(super) fn path_section(path: &[StepReport], title: &str, ending: &PathEnd) -> String {
+pub(super) fn path_section(report: &Report, path: &[StepReport], title: &str, ending: &PathEnd) -> String {
+    let wording = Wording::new(report, path);
+    let path = &path.iter().map(|step| wording.for_page(step)).collect::<Vec<_>>();
     let parts = abridged(path);
     let mut out = String::from("<div class=\"story\">\n");
     out.push_str(&sequence::diagram(path, &parts, title, Some(ending)));
-    out.push_str("<ol class=\"steps\">\n");
+    out.push_str("<div class=\"told\">\n<ol class=\"steps\">\n");
 
     // The remarks that interrupt the list before the next step. The last part is always a step.
     let mut remarks = String::new();
@@ -43,19 +45,20 @@ pub(super) fn path_section(path: &[StepReport], title: &str, ending: &PathEnd) -
             }
         }
     }
-    out.push_str("</ol>\n</div>\n");
+    out.push_str("</ol>\n</div>\n</div>\n");
     out
 }
 
 fn step(out: &mut String, number: usize, step: &StepReport) {
-    let _ = writeln!(out, "<li><p>{}</p>\n<p>{}</p>", code(&step.command), text(&step_result(step)));
+    let result = step.flow.transition.clone().unwrap_or_else(|| step_result(step));
+    let _ = writeln!(out, "<li><p>{}</p>\n<p>{}</p>", code(&step.command), text(&result));
     for (word, message) in step.messages() {
         let _ = writeln!(out, "<p>{word} {}</p>", code(message));
     }
     let changes = step.all_changes();
     if !changes.is_empty() {
         let mut table =
-            HtmlTable::new("changes", &format!("Fields changed by step {number}"), ["Field", "Before", "After"]);
+            HtmlTable::new("changes stacked", &format!("Fields changed by step {number}"), ["Field", "Before", "After"]);
         for change in &changes {
             let cells = [value_html(change.before.as_deref()), value_html(change.after.as_deref())];
             table.row(&code(&change.field), cells.map(plain));

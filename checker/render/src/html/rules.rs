@@ -1,12 +1,11 @@
 //! The table of rules.
 
 use crate::html::markup::{HtmlTable, code, number, plain, prose, text, verdict};
-use crate::html::written_rule::as_written;
+use crate::html::written::rule_condition;
 use selvedge_report::report::grounds::NumberedGrounds;
 use selvedge_report::report::phrases::on_one_line;
 use selvedge_report::report::{INVARIANTS, Report, RuleReport};
 use selvedge_report::rules::Kind;
-use selvedge_spec::print::Printer;
 
 /// The mark of a hazard that was found. Its verdict is *holds*, but a green tick would read as "no danger".
 const PERMITTED: &str = "<span class=\"v v-hazard\"><span aria-hidden=\"true\">⚠</span> can happen</span>";
@@ -46,10 +45,7 @@ fn invariants(report: &Report) -> String {
 
 /// A rule's description and its declared condition.
 pub(super) fn meaning(report: &Report, rule: &RuleReport) -> String {
-    let claim = report.declared(rule).map_or_else(String::new, |declared| {
-        let printed = || Printer::new(&report.declaration.lowered).rule(&declared.body);
-        code(&as_written(&report.declaration, declared).unwrap_or_else(printed))
-    });
+    let claim = report.declared(rule).map_or_else(String::new, |it| code(&rule_condition(&report.declaration, it)));
     let says = prose(&on_one_line(&rule.says));
     let between = if says.is_empty() || claim.is_empty() { "" } else { "<br/>" };
     format!("{says}{between}{claim}")

@@ -123,7 +123,7 @@ fn factors(report: &Report) -> String {
     let mut table = HtmlTable::new("stacked", caption, ["Command", "Values of each input", "Commands"]);
     for factors in interpret::factors(system, bound) {
         let commands = number(grouped(factors.count()));
-        table.row(&code(system.command(factors.command).name.as_str()), [plain(product(&factors)), commands]);
+        table.row(&code(system.command(factors.command).written.as_str()), [plain(product(&factors)), commands]);
     }
     table.finish()
 }

@@ -1,5 +1,6 @@
 //! Coverage of cells: triples of command, state (or absence) and outcome.
 
+use crate::report::Coverage;
 use crate::steps::Cell;
 use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, OutcomeId, StateId, System};
 use serde::Serialize;
@@ -27,6 +28,9 @@ pub enum CellStatus {
     Reached,
     /// The outcome can answer there, and did not within the bound.
     NeverReached,
+    /// The same, but no path has to reach it. The JSON report does not tell the two apart.
+    #[serde(rename = "never_reached")]
+    NotRequired,
     /// The outcome cannot answer there, and did not.
     Impossible,
     /// The outcome answered where the declaration excludes it.
@@ -40,14 +44,16 @@ impl CellStatus {
         match self {
             Self::Reached => "reached",
             Self::NeverReached => "never reached",
+            Self::NotRequired => "not required",
             Self::Impossible => "impossible",
             Self::Unforeseen => "unforeseen",
         }
     }
 
-    fn new(is_possible: bool, is_reached: bool) -> Self {
-        match (is_possible, is_reached) {
+    fn new(cell: Cell, is_possible: bool, coverage: &Coverage) -> Self {
+        match (is_possible, coverage.reached.cells.contains(&cell)) {
             (true, true) => Self::Reached,
+            (true, false) if coverage.excused_cells.contains(&cell) => Self::NotRequired,
             (true, false) => Self::NeverReached,
             (false, false) => Self::Impossible,
             (false, true) => Self::Unforeseen,
@@ -57,7 +63,8 @@ impl CellStatus {
 
 impl CellReport {
     /// Every outcome of every command in every state, in declared order; absence comes first.
-    pub fn all(system: &LoweredSystem, is_reached: impl Fn(&Cell) -> bool) -> Vec<Self> {
+    #[must_use]
+    pub fn all(system: &LoweredSystem, coverage: &Coverage) -> Vec<Self> {
         let system = system.as_declared();
         let mut all = Vec::new();
         for (index, command) in system.commands.iter().enumerate() {
@@ -66,7 +73,7 @@ impl CellReport {
             for outcome in command.outcome_ids() {
                 for place in std::iter::once(None).chain(system.entity(entity).state_ids().map(Some)) {
                     let is_possible = command.answers.at(place).contains(&outcome);
-                    let seen = CellStatus::new(is_possible, is_reached(&(id, place, outcome)));
+                    let seen = CellStatus::new((id, place, outcome), is_possible, coverage);
                     all.push(Self { entity, command: id, outcome, place, seen });
                 }
             }

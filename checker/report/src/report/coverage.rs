@@ -12,6 +12,7 @@ use crate::report::{Coverage, Share};
 use crate::steps::Cell;
 use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, MoveId, OutcomeId, StateId, System};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// The cells, moves and states that searches have reached, also those of hidden entities.
 #[derive(Clone, Debug, Default)]
@@ -28,7 +29,8 @@ impl Reached {
     /// Returns true if an outcome has answered, in any state.
     #[must_use]
     pub fn has_outcome(&self, command: CommandId, outcome: OutcomeId) -> bool {
-        self.cells.iter().any(|cell| (cell.0, cell.2) == (command, outcome))
+        let mut of_command = self.cells.range((command, None, OutcomeId(0))..).take_while(|cell| cell.0 == command);
+        of_command.any(|cell| cell.2 == outcome)
     }
 
     /// Adds what another search has reached.
@@ -39,34 +41,23 @@ impl Reached {
     }
 }
 
-/// The declared items that were reached, and those that were not.
+/// Counts the declared items that were reached, and those that were not.
 #[must_use]
-pub fn coverage(
-    system: &LoweredSystem,
-    cells: &BTreeSet<Cell>,
-    moves: &BTreeSet<(usize, MoveId)>,
-    states: &BTreeSet<(usize, StateId)>,
-) -> Coverage {
-    coverage_within(system, &PermanentRows::default(), cells, moves, states)
+pub fn coverage(system: &LoweredSystem, reached: Reached) -> Coverage {
+    coverage_within(&Demands::new(&Arc::new(system.as_declared().clone())), &PermanentRows::default(), reached)
 }
 
 /// Like [`coverage`], but does not demand an answer for the absence of a row that exists in every world.
 #[must_use]
-pub fn coverage_within(
-    system: &LoweredSystem,
-    permanent: &PermanentRows<'_>,
-    cells: &BTreeSet<Cell>,
-    moves: &BTreeSet<(usize, MoveId)>,
-    states: &BTreeSet<(usize, StateId)>,
-) -> Coverage {
-    let system = system.as_declared();
-    let reached = Reached { cells: cells.clone(), moves: moves.clone(), states: states.clone() };
-    let counter = Counter { system, demands: Demands::new(system), permanent, reached: &reached };
+pub fn coverage_within(demands: &Demands, permanent: &PermanentRows<'_>, reached: Reached) -> Coverage {
+    let counter = Counter { system: demands.system(), demands, permanent, reached: &reached };
+    let (cells, excused_cells) = counter.cells();
     Coverage {
         outcomes: counter.outcomes(),
         moves: counter.moves(),
         states: counter.states(),
-        cells: counter.cells(),
+        cells,
+        excused_cells,
         reached,
     }
 }
@@ -74,7 +65,7 @@ pub fn coverage_within(
 /// Compares what was reached with what is demanded.
 struct Counter<'a> {
     system: &'a System,
-    demands: Demands<'a>,
+    demands: &'a Demands,
     permanent: &'a PermanentRows<'a>,
     reached: &'a Reached,
 }
@@ -98,8 +89,10 @@ impl Counter<'_> {
         share
     }
 
-    fn cells(&self) -> Share {
+    /// Also returns the cells that are neither reached nor demanded.
+    fn cells(&self) -> (Share, BTreeSet<Cell>) {
         let mut share = Share::default();
+        let mut excused = BTreeSet::new();
         for (id, command) in (0..).map(CommandId).zip(&self.system.commands) {
             let entity = self.system.entity(command.entity);
             for place in std::iter::once(None).chain(entity.state_ids().map(Some)) {
@@ -113,11 +106,13 @@ impl Counter<'_> {
                         share.count(is_reached, || {
                             format!("{}.{} in {at}", command.name, command.outcome(outcome).wire)
                         });
+                    } else {
+                        excused.insert(cell);
                     }
                 }
             }
         }
-        share
+        (share, excused)
     }
 
     fn moves(&self) -> Share {

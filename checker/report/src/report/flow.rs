@@ -14,6 +14,9 @@ pub struct StepFlow {
     pub call: String,
     /// The same as data, if the step is a command.
     pub(crate) invocation: Option<Invocation>,
+    /// The effect of a machine's transition in words, such as `stays Paid`. Only a step [for a
+    /// page](crate::report::Wording::for_page) has it.
+    pub transition: Option<String>,
     /// The messages that the step emits.
     pub sent: Vec<SentMessage>,
 }
@@ -100,7 +103,7 @@ impl StepFlow {
             _ => Vec::new(),
         };
         let invocation = Invocation { command: id, input: declared.clone(), outcome: step.map(|step| step.outcome) };
-        Self { sender, row, call: super::path::command_text(system, id, declared), invocation: Some(invocation), sent }
+        Self { sender, row, call: super::path::command_text(system, id, declared), invocation: Some(invocation), transition: None, sent }
     }
 }
 

@@ -45,7 +45,7 @@ pub use text::claims::written_part;
 pub use text::outline::{Outline, OutlinedPath, OutlinedRule, OutlinedStep};
 pub use text::{Blame, Caption, Cause, Style, captioned_overview, hazard_text, overview, text, violation_text};
 pub use time::{instant_text, skew_text};
-pub use wording::Wording;
+pub use wording::{Wording, text_with_unit};
 pub use wrapping::wrap_words;
 
 use crate::EngineChoice;
@@ -131,6 +131,9 @@ pub struct Coverage {
     pub states: Share,
     /// Cells: triples of command, state (or absence) and outcome.
     pub cells: Share,
+    /// The cells that are possible, but neither reached nor demanded. They are not among `cells`.
+    #[doc(hidden)]
+    pub excused_cells: std::collections::BTreeSet<crate::steps::Cell>,
     /// The items behind these numbers.
     #[doc(hidden)]
     pub reached: coverage::Reached,
@@ -264,7 +267,7 @@ impl Report {
             steps: 0,
             depth: 0,
             coverage: Coverage::default(),
-            cells: CellReport::all(&declaration.lowered, |_| false),
+            cells: CellReport::all(&declaration.lowered, &Coverage::default()),
             rules: rules.collect(),
             not_applicable: Vec::new(),
             findings: Vec::new(),

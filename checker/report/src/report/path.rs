@@ -2,7 +2,7 @@
 
 mod describe;
 
-pub(crate) use describe::call_text;
+pub(crate) use describe::{ValueText, call_text, wire_text};
 pub use describe::{command_text, describe_path, describe_path_from};
 
 use crate::report::flow::StepFlow;
@@ -85,7 +85,7 @@ impl StepReport {
             let name = format!("{}[{}]", changed.entity, changed.row);
             if changed.from != changed.to {
                 let state = |state: &String| Some(state.clone()).filter(|state| state != ABSENT);
-                all.push(Change { field: name.clone(), before: state(&changed.from), after: state(&changed.to) });
+                all.push(Change { field: name.clone(), before: state(&changed.from), after: state(&changed.to), lengths: None });
             }
             for change in &changed.changes {
                 all.push(Change { field: format!("{name}.{}", change.field), ..change.clone() });
@@ -147,6 +147,10 @@ pub struct Change {
     pub before: Option<String>,
     /// Its value after.
     pub after: Option<String>,
+    /// Both values in milliseconds, if the field is a duration.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub lengths: Option<[Option<i128>; 2]>,
 }
 
 /// A row that a step changed although its command addresses another.

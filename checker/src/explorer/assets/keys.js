@@ -23,11 +23,12 @@
     g: () => press("a.first"),
     "/": () => {
       const search = document.querySelector("#q");
-      search.focus();
-      search.select();
+      search?.focus();
+      search?.select();
     },
     "?": () => {
       const help = document.querySelector("#keys");
+      if (!help) return;
       help.open = !help.open;
       if (help.open) help.scrollIntoView({ block: "nearest" });
     },

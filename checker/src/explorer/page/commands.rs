@@ -4,15 +4,17 @@
 //! `paid`, and the third the group `too_little`. Groups that reject are collapsed together, below the others.
 
 use super::super::html::Html;
+use super::super::links::MAX_STEPS;
 use super::super::position::{OfferedStep, PathPosition};
 use super::super::session::WebSession;
 use super::path::{changes, message, state_change};
 use super::rules::verdicts;
 use selvedge_engine::__private::state_graph::Delivery;
 use selvedge_engine::__private::support::numbers::plural;
+use selvedge_report::report::flow::StepSender;
 use selvedge_report::report::{instant_text, skew_text};
 use selvedge_spec::ir::{Command, Effect, Outcome};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The greatest number of steps in a group that is shown open.
 const MAX_OPEN: usize = 2;
@@ -61,7 +63,9 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     let mut section = Html::default();
     section.raw("<section id=\"commands\"><h2>Commands</h2>");
 
-    if position.offered.is_empty() {
+    if position.path.len() >= MAX_STEPS {
+        section.raw("<p class=\"faint\">The explorer ends a path after ").text(&plural(MAX_STEPS, "step")).raw(": go back.</p>");
+    } else if position.offered.is_empty() {
         section.raw("<p class=\"faint\">No command can be executed here: go back.</p>");
     } else if position.offered.iter().any(|offer| offer.preview.action.way == Delivery::Start) {
         section.add(&offers.first_worlds());
@@ -108,10 +112,29 @@ impl OfferLists<'_> {
 
         html.raw("</p><ul class=\"steps\">");
         for offer in waits {
-            html.raw("<li>").add(&self.link(offer)).add(&self.consequences(offer)).raw("</li>");
+            html.raw("<li>").add(&self.link(offer));
+            for timer in self.timers_due_after(offer) {
+                html.raw("<span class=\"change\">then <code>").text(&timer).raw("</code> is due</span>");
+            }
+            html.add(&self.consequences(offer)).raw("</li>");
         }
         html.raw("</ul>");
         html
+    }
+
+    /// Lists the commands of the timers that a wait makes due.
+    fn timers_due_after(&self, wait: &OfferedStep) -> BTreeSet<String> {
+        let due = |position: &PathPosition| -> BTreeSet<String> {
+            let of_timers = position.offered.iter().filter(|offer| matches!(offer.report.flow.sender, StepSender::Timer));
+            let acts = |offer: &&OfferedStep| match &offer.preview.answered {
+                Ok((Some(reply), _)) => self.session.system().command(reply.command).outcome(reply.outcome).changes_rows(),
+                Ok((None, _)) | Err(_) => false,
+            };
+            let on_time = of_timers.filter(|offer| offer.report.skew_ms.is_none());
+            on_time.filter(acts).map(|offer| offer.report.command.clone()).collect()
+        };
+        let after = self.session.position([&self.position.path[..], &[wait.preview.action]].concat());
+        after.map_or_else(|_| BTreeSet::new(), |after| &due(&after) - &due(self.position))
     }
 
     fn commands(&self) -> Html {
@@ -173,7 +196,7 @@ impl OfferLists<'_> {
     fn group_list(&self, groups: &[OutcomeGroup<'_>]) -> Html {
         let mut html = Html::default();
         for of_command in groups.chunk_by(|one, other| std::ptr::eq(one.command, other.command)) {
-            html.raw("<h3>").text(&of_command[0].command.name.text).raw("</h3>");
+            html.raw("<h3>").text(&of_command[0].command.written.text).raw("</h3>");
             for group in of_command {
                 html.add(&self.group_details(group));
             }
@@ -212,6 +235,11 @@ impl OfferLists<'_> {
             }
             return html;
         };
+
+        // The outcomes of a machine have no names in its text.
+        if self.session.system().is_machine() && let Some(change) = group.common_state_change() {
+            return change;
+        }
 
         html.raw("<span class=\"word\">").text(&outcome.wire).raw("</span> ");
         match outcome.effect {

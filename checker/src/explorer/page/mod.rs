@@ -1,5 +1,7 @@
 //! The pages of the explorer. Each is a complete HTML document that works without scripts.
 
+mod bound;
+mod checks;
 mod commands;
 mod find;
 mod overview;
@@ -8,17 +10,18 @@ mod plain;
 mod rows;
 mod rules;
 
-pub(super) use plain::{SearchTarget, found, no_path, nowhere, reported, search_help, stale, wrong_condition};
+pub(super) use checks::{error_status, status};
+pub(super) use plain::{SearchTarget, counterexample, error, found, no_path, nowhere, reported, search_help, stale, wrong_condition};
 
 use super::html::Html;
-use super::position::PathPosition;
+use super::position::{PathPosition, choices};
 use super::session::WebSession;
 use selvedge_engine::__private::state_graph::Action;
 use selvedge_engine::__private::support::numbers::plural;
 
 /// The page of a world. After a search, it has the condition and a notice.
 pub(super) fn world(session: &WebSession, position: &PathPosition, sought: &str, notice: &Html) -> Html {
-    let steps = position.path.len();
+    let steps = position.path.len() - choices(&position.path);
     let title = if steps == 0 { "Initial world".to_owned() } else { format!("After {}", plural(steps, "step")) };
     let mut main = Html::default();
     main.raw("<main class=\"world\">");
@@ -34,21 +37,28 @@ pub(super) fn world(session: &WebSession, position: &PathPosition, sought: &str,
 
 /// A page around its main part. The search form contains the current world and the last condition.
 fn document(session: &WebSession, title: &str, path: &[Action], sought: &str, main: &Html) -> Html {
-    let mut page = Html::default();
-    page.raw("<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><title>").text(title).raw(" · ");
-    page.text(&session.system().name.text).raw(" · Selvedge</title>");
-    page.raw("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">");
-    page.raw("<link rel=\"icon\" href=\"/icon.svg\"><link rel=\"stylesheet\" href=\"/theme.css\">");
-    page.raw("<link rel=\"stylesheet\" href=\"/style.css\">");
-    page.raw("<script src=\"/keys.js\" defer></script></head><body>");
+    let mut page = head(&format!("{title} · {}", session.system().name), &session.declaration.text);
     page.raw("<header><a class=\"skip\" href=\"#commands\">To the commands</a>");
     page.raw("<div><p class=\"brand\">Selvedge explorer</p>");
     page.raw("<p><span class=\"name\">").text(&session.system().name.text).raw("</span> ");
-    page.raw("<span class=\"faint\">bound ").text(&session.bound).raw("</span></p></div>");
+    let bound = if session.is_bound_derived { "derived bound".to_owned() } else { format!("bound {}", session.bound) };
+    page.raw("<span class=\"faint\">").text(&bound).raw("</span></p></div>");
     page.add(&search_form(session, path, sought)).raw("</header>");
     page.add(main);
     page.raw("<footer><p>Explored: ").text(session.exploration.describe()).raw(". Declared in <code>");
     page.text(&session.declaration.path).raw("</code>.</p>").add(&keys()).raw("</footer></body></html>\n");
+    page
+}
+
+/// A page up to the start of its body. It loads again when the `source` from which it was made has changed.
+fn head(title: &str, source: &str) -> Html {
+    let mut page = Html::default();
+    page.raw("<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><title>").text(title);
+    page.raw(" · Selvedge</title><meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">");
+    page.raw("<link rel=\"icon\" href=\"/icon.svg\"><link rel=\"stylesheet\" href=\"/theme.css\">");
+    page.raw("<link rel=\"stylesheet\" href=\"/style.css\">");
+    page.raw("<script src=\"/keys.js\" defer></script><script src=\"/follow.js\" defer></script></head>");
+    page.raw("<body data-revision=\"").text(&checks::revision(source)).raw("\">");
     page
 }
 

@@ -18,12 +18,15 @@ pub(super) fn section(session: &WebSession, position: &PathPosition, title: &str
         html.raw("\">Initial world</a></nav>");
     }
     html.raw("</div>").add(&super::rules::alert(session, position)).add(notice);
+    if position.path.is_empty() {
+        html.add(&super::checks::status(session));
+    }
     html.raw("<p class=\"lead\">Run the system step by step: choose a move in the drawing or a command below, ");
     html.raw("or <a href=\"#find\">go to a state or a hazard</a>.</p>");
     if let Some(world) = position.rows() {
         html.add(&drawings(session, position, world));
     }
-    html.raw("</section>");
+    html.add(&super::bound::contents(session)).raw("</section>");
     html
 }
 

@@ -1,20 +1,22 @@
 //! The sections with the path to this world: as a diagram, and as a list.
 
 use super::super::html::Html;
-use super::super::position::PathPosition;
+use super::super::links::MAX_STEPS;
+use super::super::position::{PathPosition, choices};
 use super::super::session::WebSession;
 use super::rows::side;
-use selvedge_report::report::{Change, Late, StepReport, messages_in_flight, skew_text};
+use selvedge_report::report::{Change, Late, PathPart, StepReport, abridged, messages_in_flight, skew_text};
 
 /// The sequence diagram and the messages that wait; empty in the initial world.
 pub(super) fn sequence(position: &PathPosition) -> Html {
     let mut section = Html::default();
-    if position.steps.is_empty() {
+    let steps = position.shown.get(choices(&position.path)..).unwrap_or_default();
+    if steps.is_empty() {
         return section;
     }
-    section.raw("<section id=\"sequence\"><h2>Sequence</h2>").sequence(&position.steps, "The path so far");
+    section.raw("<section id=\"sequence\"><h2>Sequence</h2>").sequence(steps, "The path so far");
 
-    let messages = messages_in_flight(&position.steps);
+    let messages = messages_in_flight(steps);
     if !messages.is_empty() {
         section.raw("<h3>Messages in flight</h3><ul>");
         for message in &messages {
@@ -33,8 +35,8 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
         section.raw("<p class=\"faint\">No step yet.</p></section>");
         return section;
     }
-    section.raw("<ol>");
-    for (index, step) in position.steps.iter().enumerate() {
+    section.raw(if choices(&position.path) > 0 { "<ol start=\"0\">" } else { "<ol>" });
+    for (index, step) in position.shown.iter().enumerate() {
         section.raw("<li>");
         let is_last = index + 1 == position.steps.len();
         let command = code(&step.command);
@@ -48,23 +50,49 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
                 .add(&command)
                 .raw("</a>");
         }
-        section
-            .raw("<br>")
-            .text(&skew_text(step))
-            .raw("<span class=\"word\">")
-            .text(step.outcome_text())
-            .raw("</span>");
-        // A step that is no command changes no state.
-        if !step.from.is_empty() {
-            section.raw(": ").add(&state_change(step));
-        }
-        section.add(&changes(&step.all_changes())).add(&message(step));
-        section.raw("<span class=\"line\">").text(&step.line).raw(" <code>").text(&step.source);
-        section.raw("</code></span></li>");
+        section.add(&result(step)).raw("</li>");
     }
     section.raw("</ol><p><a href=\"").text(&session.saved_link(&position.path)).raw("\" download=\"path.json\">");
     section.raw("Save this path</a> <span class=\"faint\">for <code>selvedge replay</code></span></p></section>");
     section
+}
+
+/// A path that the session cannot take, as a diagram and a list without links.
+pub(super) fn fixed(steps: &[StepReport], title: &str) -> Html {
+    let mut html = Html::default();
+    if steps.len() <= MAX_STEPS {
+        html.sequence(steps, title);
+    }
+
+    html.raw("<ol>");
+    for part in abridged(steps) {
+        match part {
+            PathPart::Step(number, step) => {
+                html.raw("<li value=\"").text(&number.to_string()).raw("\">");
+                html.add(&code(&step.command)).add(&result(step)).raw("</li>")
+            }
+            PathPart::Repeats(sentence) => html.raw("<li class=\"again\">").prose(&sentence).raw("</li>"),
+        };
+    }
+    html.raw("</ol>");
+    html
+}
+
+/// The lines below the command of a step: its effect, and the part of the declaration that decides it.
+fn result(step: &StepReport) -> Html {
+    let mut html = Html::default();
+    html.raw("<br>");
+    if step.flow.transition.is_none() {
+        html.text(&skew_text(step)).raw("<span class=\"word\">").text(step.outcome_text()).raw("</span>");
+        html.raw(if step.from.is_empty() { "" } else { ": " });
+    }
+    // A step that is no command changes no state.
+    if !step.from.is_empty() {
+        html.add(&state_change(step));
+    }
+    html.add(&changes(&step.all_changes())).add(&message(step));
+    html.raw("<span class=\"line\">").text(&step.line).raw(" <code>").text(&step.source).raw("</code></span>");
+    html
 }
 
 /// The emitted event or the reported error.
@@ -85,6 +113,10 @@ fn code(text: &str) -> Html {
 /// The change of state: `Pending → Running by the move run`.
 pub(super) fn state_change(step: &StepReport) -> Html {
     let mut state_change = Html::default();
+    if let Some(words) = &step.flow.transition {
+        state_change.text(words);
+        return state_change;
+    }
     match step.late {
         Some(Late::Issued) => {
             state_change.text("issued in state ").text(&step.from);

@@ -1,14 +1,15 @@
 //! Pages that show no world: search results and errors.
 
 use super::super::html::Html;
-use super::super::position::PathPosition;
+use super::super::position::{PathPosition, choices};
 use super::super::session::WebSession;
-use super::{document, example, find, world};
+use super::{document, example, find, head, path, rules, world};
 use selvedge_engine::__private::interactive::SearchResult;
 use selvedge_engine::__private::rules::Kind;
 use selvedge_engine::__private::state_graph::Action;
 use selvedge_engine::__private::support::numbers::plural;
-use selvedge_report::report::RuleReport;
+use selvedge_report::report::phrases::describe_start;
+use selvedge_report::report::{Report, RuleReport, Wording};
 use selvedge_spec::Diagnostic;
 use selvedge_spec::ir::Rule;
 
@@ -50,7 +51,7 @@ pub(in super::super) fn found(
     let looked_at = plural(found.looked_at, "world");
     let title = match &found.path {
         Some(path) => {
-            body.raw("<p><strong>Found after ").text(&plural(path.len(), "step"));
+            body.raw("<p><strong>Found after ").text(&plural(path.len() - choices(path), "step"));
             body.raw(".</strong> Searched, nearest first: ").text(&looked_at).raw(".</p>");
             "Found"
         }
@@ -96,13 +97,43 @@ pub(in super::super) fn reported(session: &WebSession, rule: &RuleReport, positi
         } else {
             notice.raw("it repeats the last ").text(&plural(steps - start, "step")).raw(" of its path forever");
         }
-        notice.raw(". ").prose(&rule.says).raw("</p></div>");
+        notice.raw(". ").prose(&rule.says).add(&rules::claim(session, &rule.name)).raw("</p></div>");
     } else if rule.kind == Kind::Hazard {
         notice.raw("<div class=\"banner\" id=\"found\"><p>Hazard <code>").text(&rule.name).raw("</code>: ");
         notice.prose(&rule.says).raw("</p><p><strong>Found after ").text(&plural(steps, "step"));
         notice.raw(".</strong></p></div>");
     }
     world(session, position, "", &notice)
+}
+
+/// The page of a counterexample that the session cannot follow step by step.
+pub(in super::super) fn counterexample(session: &WebSession, report: &Report, rule: &RuleReport) -> Html {
+    let steps = rule.path.as_deref().unwrap_or_default();
+    let wording = Wording::new(report, steps);
+    let steps: Vec<_> = steps.iter().map(|step| wording.for_page(step)).collect();
+    let title = format!("A path that violates {}", rule.name);
+
+    let mut body = Html::default();
+    body.raw("<div class=\"banner violation\"><p>").prose(&rule.says).add(&rules::claim(session, &rule.name));
+    body.raw("</p></div><p>The explorer cannot take these steps within its bound, so they are only shown.</p>");
+    if !rule.start.is_empty() {
+        body.raw("<p>").prose(&describe_start(&rule.start)).raw("</p>");
+    }
+    body.raw("<div id=\"path\">").add(&path::fixed(&steps, &title)).raw("</div>");
+    for sentence in rule.closing_sentences() {
+        body.raw("<p>").prose(&sentence).raw("</p>");
+    }
+    body.add(&back(session, &[]));
+    titled(session, &title, &[], "", &body)
+}
+
+/// The page in place of all others while the file cannot be explored.
+pub(in super::super) fn error(message: &str) -> Html {
+    let mut page = head("The file has an error", message);
+    page.raw("<header><p class=\"brand\">Selvedge explorer</p></header><main><section><h1>The file has an error</h1>");
+    page.raw("<pre class=\"diagnostic\">").text(message.trim_end()).raw("</pre>");
+    page.raw("<p>The explorer goes on when the file is saved without it.</p></section></main></body></html>\n");
+    page
 }
 
 /// The page of a search with an invalid condition.
@@ -129,14 +160,12 @@ pub(in super::super) fn wrong_condition(
 
 /// The page of a link to a path of another declaration or bound. `steps` has the steps of the link, joined by dots.
 pub(in super::super) fn stale(session: &WebSession, steps: &str) -> Html {
-    let count = if steps.is_empty() { 0 } else { steps.split('.').count() };
+    let count = steps.split('.').count();
     let mut body = Html::default();
-    body.raw("<p>It was made for another declaration or bound, and names a path of ");
+    body.raw("<p>The file has changed, or the link was made for another declaration or bound. It names a path of ");
     body.text(&plural(count, "step")).raw(". Its command numbers may have another meaning now.</p>");
     body.raw("<p>Explored here: <code>").text(&session.declaration.path).raw("</code>, bound <code>");
-    body.text(&session.bound)
-        .raw("</code>. Start ‘selvedge explore’ with the declaration and the bound of the link, or continue ");
-    body.raw("here:</p>").add(&back(session, &[]));
+    body.text(&session.bound).raw("</code>.</p>").add(&back(session, &[]));
     titled(session, "This link is out of date", &[], "", &body)
 }
 

@@ -4,6 +4,7 @@ use super::super::html::Html;
 use super::super::position::PathPosition;
 use super::super::session::WebSession;
 use selvedge_engine::__private::state_graph::InFlightCommand;
+use selvedge_report::report::text_with_unit;
 use selvedge_spec::interpret::{Row, World, wire};
 use selvedge_spec::ir::{Entity, EntityId, Field, LoweredSystem, System};
 
@@ -137,5 +138,5 @@ pub(super) fn side(value: Option<&str>) -> Html {
 }
 
 fn shown(system: &System, field: &Field, row: &Row, index: usize) -> Option<String> {
-    row.fields[index].as_ref().map(|value| wire::encode_value(system, &field.ty, value).to_string())
+    row.fields[index].as_ref().map(|value| text_with_unit(system, &field.ty, value))
 }

@@ -6,11 +6,10 @@
 use super::super::html::Html;
 use super::super::position::PathPosition;
 use super::super::session::WebSession;
-use super::find;
 use selvedge_engine::__private::interactive::{RuleStatus, StepPreview};
 use selvedge_engine::__private::rules::{Kind, RuleInfo};
 use selvedge_engine::__private::support::numbers::plural;
-use selvedge_report::report::RuleReport;
+use selvedge_render::rule_condition;
 
 pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     let mut builtin = Vec::new();
@@ -27,37 +26,37 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     }
 
     let mut section = Html::default();
-    section.raw("<section id=\"rules\"><h2>Rules in this world</h2>").add(&list(&exercised));
+    section.raw("<section id=\"rules\"><h2>Rules in this world</h2>").add(&list(session, &exercised));
     if !not_exercised.is_empty() {
         section.raw("<details><summary>").text(&plural(not_exercised.len(), "rule"));
-        section.raw(" with nothing to say here</summary>").add(&list(&not_exercised)).raw("</details>");
+        section.raw(" with nothing to say here</summary>").add(&list(session, &not_exercised)).raw("</details>");
     }
 
     let is_broken = builtin.iter().any(|(_, local)| matches!(local.status, RuleStatus::Broken(_)));
     section.raw(if is_broken { "<details open>" } else { "<details>" }).raw("<summary>Built-in rules: ");
     section.text(&count_statuses(builtin.iter().map(|(_, local)| &local.status))).raw("</summary>");
-    section.add(&list(&builtin)).raw("</details><p class=\"faint\">For rules about the whole state space, run ");
+    section.add(&list(session, &builtin)).raw("</details><p class=\"faint\">For rules about the whole state space, run ");
     section.raw("<code>selvedge check</code>.</p></section>");
     section
 }
 
-/// The banner on top of a page: the rules that this world or its last step violates. On the first page, those that the
-/// check of the whole bound has found violated.
+/// The banner on top of a page, with the rules that this world or its last step violates.
 pub(super) fn alert(session: &WebSession, position: &PathPosition) -> Html {
     let mut lines = Vec::new();
     for (rule, local) in statuses(session, position) {
         if let RuleStatus::Broken(detail) = &local.status {
-            lines.push(violation_here(rule, &local, detail));
+            lines.push(violation_here(session, rule, &local, detail));
         }
     }
-    if position.path.is_empty() {
-        lines.extend(session.violations().map(violation_in_bound));
-    }
+    banner(&lines)
+}
 
+/// A banner with a line for each violation; empty if there are none.
+pub(super) fn banner(lines: &[Html]) -> Html {
     let mut banner = Html::default();
     if !lines.is_empty() {
         banner.raw("<div class=\"banner violation\">");
-        for line in &lines {
+        for line in lines {
             banner.add(line);
         }
         banner.raw("</div>");
@@ -65,24 +64,23 @@ pub(super) fn alert(session: &WebSession, position: &PathPosition) -> Html {
     banner
 }
 
-fn violation_here(rule: &RuleInfo, local: &LocalStatus, detail: &str) -> Html {
+fn violation_here(session: &WebSession, rule: &RuleInfo, local: &LocalStatus, detail: &str) -> Html {
     let mut line = Html::default();
     line.raw("<p><strong class=\"bad\">✗ ").raw(if local.of_step { "The last step" } else { "This world" });
     line.raw(" violates <code>").text(&rule.name).raw("</code>.</strong> ");
-    line.prose(&rule.says).raw(" ").prose(detail).raw(" <a href=\"#path\">See the path</a>.</p>");
+    line.prose(&rule.says).raw(" ").prose(detail).raw(" <a href=\"#path\">See the path</a>.");
+    line.add(&claim(session, &rule.name)).raw("</p>");
     line
 }
 
-fn violation_in_bound(rule: &RuleReport) -> Html {
-    let mut line = Html::default();
-    line.raw("<p><strong class=\"bad\">✗ <code>").text(&rule.name).raw("</code> is violated within this bound.");
-    line.raw("</strong> ").prose(&rule.says).raw(" ");
-    match &rule.path {
-        Some(path) => line.add(&find::link("rule", &rule.name, &format!("Go there ({})", plural(path.len(), "step")))),
-        None => line.raw("No world and no step satisfies it."),
-    };
-    line.raw("</p>");
-    line
+/// The rule of this name as it is declared; empty for a built-in one.
+pub(super) fn claim(session: &WebSession, name: &str) -> Html {
+    let mut html = Html::default();
+    if let Some(rule) = session.system().rules.iter().find(|rule| rule.name.text == name) {
+        let condition = rule_condition(&session.declaration, rule);
+        html.raw("<code class=\"claim\">").text(&format!("{}: {condition}", rule.kind.keyword())).raw("</code>");
+    }
+    html
 }
 
 /// The status of a rule in this world, or on the last step.
@@ -109,30 +107,27 @@ fn local_status(position: &PathPosition, index: usize) -> Option<LocalStatus> {
     }
 }
 
-fn list(rules: &[(&RuleInfo, LocalStatus)]) -> Html {
+fn list(session: &WebSession, rules: &[(&RuleInfo, LocalStatus)]) -> Html {
     let mut list = Html::default();
     list.raw("<ul class=\"lights\">");
     for (rule, local) in rules {
-        list.add(&line(rule, local));
+        list.add(&line(rule, local, &claim(session, &rule.name)));
     }
     list.raw("</ul>");
     list
 }
 
-fn line(rule: &RuleInfo, local: &LocalStatus) -> Html {
+fn line(rule: &RuleInfo, local: &LocalStatus, claim: &Html) -> Html {
     let mut line = Html::default();
     line.raw("<li><span>").add(&word(rule.kind, &local.status));
     line.raw(if local.of_step { "<small>on the last step</small>" } else { "" }).raw("</span><span>");
-    if rule.kind != Kind::Builtin {
-        line.text(rule.kind.word()).raw(" ");
-    }
     line.raw("<code>").text(&rule.name).raw("</code>");
     if let RuleStatus::Broken(detail) = &local.status
         && !detail.is_empty()
     {
         line.raw("<small class=\"bad\">").prose(detail).raw("</small>");
     }
-    line.raw("<small>").prose(&rule.says).raw("</small></span></li>");
+    line.raw("<small>").prose(&rule.says).raw("</small>").add(claim).raw("</span></li>");
     line
 }
 
@@ -206,7 +201,7 @@ mod tests {
 
     fn rendered(kind: Kind, status: RuleStatus) -> String {
         let rule = RuleInfo { name: "r".to_owned(), kind, says: "It is so.".to_owned() };
-        String::from_utf8(line(&rule, &LocalStatus { status, of_step: false }).into_bytes()).unwrap()
+        String::from_utf8(line(&rule, &LocalStatus { status, of_step: false }, &Html::default()).into_bytes()).unwrap()
     }
 
     #[test]

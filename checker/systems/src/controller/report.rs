@@ -15,7 +15,7 @@ use selvedge_engine::__private::rules::Kind;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::report::{
-    CellReport, FoundHazard, Report, ReportBound, ReportEngine, RuleReport, SubjectKind, coverage,
+    CellReport, Reached, FoundHazard, Report, ReportBound, ReportEngine, RuleReport, SubjectKind, coverage,
 };
 use selvedge_report::verdict::{Exit, Verdict};
 use selvedge_spec::ir::Effect;
@@ -69,7 +69,7 @@ impl<C: Controller> Explorer<'_, C> {
             Some((command.entity.0, id))
         });
         let states = self.rows.states().map(|(entity, state)| (entity.0, state)).collect();
-        let coverage = coverage(&system, &cells, &moves.collect(), &states);
+        let coverage = coverage(&system, Reached { moves: moves.collect(), cells, states });
 
         let worst = rules.iter().map(|rule| rule.verdict).max().unwrap_or(Verdict::Vacuous);
         let unfinished = if self.stop.is_some() { Verdict::Incomplete } else { Verdict::Holds };
@@ -98,8 +98,8 @@ impl<C: Controller> Explorer<'_, C> {
             worlds: self.entries.len(),
             steps: u128::from(self.steps),
             depth: self.depth(),
+            cells: CellReport::all(&system, &coverage),
             coverage,
-            cells: CellReport::all(&system, |cell| cells.contains(cell)),
             findings: rules.iter().filter(|rule| is_finding(rule)).map(FoundHazard::of).collect(),
             rules,
             not_applicable,

@@ -210,7 +210,8 @@ impl<'l> Adviser<'l> {
 
     /// Advises on the first outcome that no run has reached, at all or in some state.
     fn allow_outcome(&self) -> Option<String> {
-        let Judge { ledger, coverage, .. } = &self.judge;
+        let ledger = self.judge.ledger;
+        let coverage = self.judge.coverage();
         let is_unmet =
             |rule: Builtin| self.judge.verdict(&ledger[rule.into()]).is_some_and(|it| it.verdict != Verdict::Holds);
         let missing = if is_unmet(Builtin::EveryOutcomeReached) {

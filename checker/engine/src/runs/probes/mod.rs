@@ -183,7 +183,7 @@ impl<'s, 'a> ProbeSearch<'s, 'a> {
     }
 
     fn lacks_outcome(&self) -> bool {
-        let demands = &self.evidence.setting.demands;
+        let demands = self.evidence.ledger.demands();
         let mut outcomes = self.system.command(self.command).outcome_ids();
         outcomes.any(|outcome| {
             !self.evidence.ledger.attempt().reached.has_outcome(self.command, outcome)

@@ -23,7 +23,7 @@ use super::separation::Group;
 use crate::explored::{Explored, Method, ZoneSummary};
 use crate::ledger::is_overflow;
 use crate::limits::Stop;
-use crate::report::{Coverage, coverage};
+use crate::report::{Coverage, Reached, coverage};
 use crate::rules::{RuleId, RuleRef, RuleResult};
 use crate::task::Task;
 use selvedge_spec::ir::{RuleBody, System};
@@ -69,7 +69,7 @@ pub(super) fn combine(task: &Task, groups: &[Group], parts: &[Explored], joint: 
 
     let mut zones = combined_zones(groups, parts);
     // Coverage that one search has left open may have been reached by another.
-    if is_complete(&coverage(system, &cells, &moves, &states)) {
+    if is_complete(&coverage(system, Reached { cells: cells.clone(), moves: moves.clone(), states: states.clone() })) {
         zones.open_coverage = None;
     }
 

@@ -42,6 +42,8 @@ impl Gap {
 /// The elements so far.
 pub(super) struct Canvas<'a> {
     pub(super) layout: Layout<'a>,
+    /// True if the lines of messages run down the diagram. They pass behind a backdrop of each text.
+    pub(super) has_channels: bool,
     /// The y at which the lanes begin, below their headings.
     top: usize,
     /// The cursor: the y of the next element.
@@ -69,7 +71,7 @@ impl<'a> Canvas<'a> {
         }
 
         let top = bottom + LINE / 2;
-        Self { layout, top, y: top, bands: String::new(), arrows: String::new(), labels }
+        Self { layout, has_channels: false, top, y: top, bands: String::new(), arrows: String::new(), labels }
     }
 
     pub(super) fn y(&self) -> usize {
@@ -87,6 +89,16 @@ impl<'a> Canvas<'a> {
         let TextRoom { x, max_chars } = self.layout.room(left, content.chars().count());
         let mut baseline = self.y;
         for line in wrapped(&content, max_chars) {
+            if self.has_channels {
+                let _ = write!(
+                    self.labels,
+                    "<rect class=\"q-backdrop\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"3\"/>",
+                    x - 2,
+                    baseline - 11,
+                    width_of(line.chars().count()) + 2,
+                    LINE - 1
+                );
+            }
             let _ = writeln!(self.labels, "<text class=\"{class}\" x=\"{x}\" y=\"{baseline}\">{}</text>", text(&line));
             baseline += LINE;
         }

@@ -47,7 +47,8 @@ pub(super) fn diagram(path: &[StepReport], parts: &[PathPart<'_>], title: &str, 
     let mut flights = flights(path);
     flights.retain(|flight| is_shown(&flight.sent) || flight.deliveries.iter().any(is_shown));
     let flights = &flights;
-    let canvas = Canvas::with_headings(Layout::new(lanes(path, flights)));
+    let mut canvas = Canvas::with_headings(Layout::new(lanes(path, flights)));
+    canvas.has_channels = !flights.is_empty();
     let mut drawing = SequenceDrawing { path, flights, canvas, step_ends: Vec::new() };
 
     drawing.initial_states();
@@ -133,7 +134,8 @@ impl SequenceDrawing<'_> {
 
         self.canvas.skip(LINE);
         let taken = step.taken.as_ref().map_or_else(String::new, |taken| format!(", move {taken}"));
-        self.canvas.text("q-outcome", left, &format!("{}{taken}", step.outcome_text()), Gap::Tight);
+        let result = step.flow.transition.clone().unwrap_or_else(|| format!("{}{taken}", step.outcome_text()));
+        self.canvas.text("q-outcome", left, &result, Gap::Tight);
         self.new_states(step, to);
         self.canvas.changes(step, left);
         self.events_and_error(step, left);

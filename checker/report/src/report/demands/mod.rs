@@ -30,11 +30,12 @@ use selvedge_spec::ir::{
 };
 use senders::{has_sender, is_precaution};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// The required coverage of a declaration.
 #[derive(Debug)]
-pub struct Demands<'a> {
-    system: &'a System,
+pub struct Demands {
+    system: Arc<System>,
     /// The outcomes that are allowed never to answer, or that a rule forbids.
     excused: BTreeSet<(CommandId, OutcomeId)>,
     /// The cells that a rule forbids. Their outcomes may be wanted in other states.
@@ -42,18 +43,21 @@ pub struct Demands<'a> {
     waived_states: BTreeSet<(EntityId, StateId)>,
 }
 
-impl<'a> Demands<'a> {
+impl Demands {
     /// Derives the demands of a system as it is declared.
     #[must_use]
-    pub fn new(system: &'a System) -> Self {
-        let mut demands =
-            Self { system, excused: BTreeSet::new(), forbidden_cells: BTreeSet::new(), waived_states: BTreeSet::new() };
+    pub fn new(system: &Arc<System>) -> Self {
+        let mut demands = Self {
+            system: Arc::clone(system),
+            excused: BTreeSet::new(),
+            forbidden_cells: BTreeSet::new(),
+            waived_states: BTreeSet::new(),
+        };
         for (id, outcome) in outcomes(system) {
-            let cells = cells_of(system, id, outcome);
-            demands
-                .forbidden_cells
-                .extend(cells.filter(|cell| consequence_of(system, *cell) == Consequence::BreaksRule));
-            if system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome) || breaks_rule(system, id, outcome) {
+            let consequences = consequences(system, id, outcome);
+            let forbidden = consequences.iter().filter(|(_, consequence)| *consequence == Consequence::BreaksRule);
+            demands.forbidden_cells.extend(forbidden.map(|(cell, _)| *cell));
+            if system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome) || breaks_rule(&consequences) {
                 demands.excused.insert((id, outcome));
             }
         }
@@ -76,10 +80,14 @@ impl<'a> Demands<'a> {
         demands
     }
 
+    pub(super) fn system(&self) -> &System {
+        &self.system
+    }
+
     /// Lists the outcomes that need no path because a rule forbids them, such as `Fail.panicked`.
     #[must_use]
     pub fn forbidden_outcomes(system: &System) -> Vec<String> {
-        let forbidden = outcomes(system).filter(|(id, outcome)| breaks_rule(system, *id, *outcome));
+        let forbidden = outcomes(system).filter(|(id, outcome)| breaks_rule(&consequences(system, *id, *outcome)));
         let named = forbidden.map(|(id, outcome)| (system.command(id), outcome));
         named.map(|(command, outcome)| format!("{}.{}", command.name, command.outcome(outcome).name)).collect()
     }
@@ -89,7 +97,7 @@ impl<'a> Demands<'a> {
     pub fn forbids_cell(&self, cell @ (id, place, _): Cell) -> bool {
         let entity = self.system.command(id).entity;
         self.forbidden_cells.contains(&cell)
-            || place.is_some_and(|state| is_forbidden_state(self.system, entity, state))
+            || place.is_some_and(|state| is_forbidden_state(&self.system, entity, state))
     }
 
     /// Returns true if some row has to be in a state.
@@ -112,8 +120,8 @@ impl<'a> Demands<'a> {
     pub fn requires_outcome(&self, id: CommandId, outcome: OutcomeId) -> bool {
         let command = self.system.command(id);
         self.is_wanted(id, outcome)
-            && !is_precaution(self.system, command, outcome)
-            && !guards_against_overflow(self.system, command, outcome)
+            && !is_precaution(&self.system, command, outcome)
+            && !guards_against_overflow(&self.system, command, outcome)
     }
 
     /// Returns true if an outcome has to answer in a state, or without a row.
@@ -128,7 +136,7 @@ impl<'a> Demands<'a> {
             && self.requires_outcome(id, outcome)
             && place.is_none_or(|state| self.requires_state(command.entity, state))
             && !self.forbidden_cells.contains(&(id, place, outcome))
-            && !has_unlisted_sources(self.system, id, outcome)
+            && !has_unlisted_sources(&self.system, id, outcome)
             && !rejects_the_rest(command.outcome(outcome))
     }
 
@@ -167,7 +175,7 @@ impl<'a> Demands<'a> {
 
     /// Iterates over the outcomes that make such a change to their own row, or to the target of an `also`.
     fn outcomes_with(&self, is_sought: &dyn Fn(&Change<'_>) -> bool) -> impl Iterator<Item = (CommandId, OutcomeId)> {
-        outcomes(self.system).filter(move |(id, outcome)| {
+        outcomes(&self.system).filter(move |(id, outcome)| {
             let command = self.system.command(*id);
             command.outcome(*outcome).changes(command.entity).any(|change| is_sought(&change))
         })
@@ -179,17 +187,18 @@ fn outcomes(system: &System) -> impl Iterator<Item = (CommandId, OutcomeId)> {
     commands.flat_map(|(index, command)| command.outcome_ids().map(move |outcome| (CommandId(index), outcome)))
 }
 
-/// Iterates over the cells in which the analysis expects an outcome.
-fn cells_of(system: &System, id: CommandId, outcome: OutcomeId) -> impl Iterator<Item = Cell> {
+/// Lists the cells in which the analysis expects an outcome, each with what the outcome does to the rules there.
+fn consequences(system: &System, id: CommandId, outcome: OutcomeId) -> Vec<(Cell, Consequence)> {
     let command = system.command(id);
     let places = system.entity(command.entity).state_ids().map(Some).chain([None]);
-    places.filter(move |place| command.answers.at(*place).contains(&outcome)).map(move |place| (id, place, outcome))
+    let cells = places.filter(|place| command.answers.at(*place).contains(&outcome)).map(|place| (id, place, outcome));
+    cells.map(|cell| (cell, consequence_of(system, cell))).collect()
 }
 
 /// Returns true if an outcome breaks a rule wherever it can answer while the rules hold.
-fn breaks_rule(system: &System, id: CommandId, outcome: OutcomeId) -> bool {
-    let consequences: Vec<_> = cells_of(system, id, outcome).map(|cell| consequence_of(system, cell)).collect();
-    consequences.contains(&Consequence::BreaksRule) && !consequences.contains(&Consequence::Unknown)
+fn breaks_rule(consequences: &[(Cell, Consequence)]) -> bool {
+    let has = |sought: Consequence| consequences.iter().any(|(_, consequence)| *consequence == sought);
+    has(Consequence::BreaksRule) && !has(Consequence::Unknown)
 }
 
 fn states(system: &System) -> impl Iterator<Item = (EntityId, StateId)> {

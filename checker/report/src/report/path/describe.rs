@@ -8,7 +8,7 @@ use crate::report::{FirstRowReport, first_rows_text, time};
 use crate::steps::Delivery;
 use crate::steps::PathStep;
 use selvedge_spec::interpret::{self, Input, Row, RowEvent, Value, World, wire};
-use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, SpanId, System, View};
+use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, SpanId, System, Type, View};
 use std::collections::{BTreeMap, BTreeSet};
 
 struct PathDescriber<'a> {
@@ -227,12 +227,12 @@ fn state_name(entity: &Entity, row: Option<&Row>) -> String {
 #[must_use]
 pub fn command_text(system: &System, id: CommandId, input: &Input) -> String {
     let command = system.command(id);
-    call_text(system, &command.name.text, &command.inputs, &input.0)
+    call_text(system, &command.name.text, &command.inputs, &input.0, wire_text)
 }
 
 /// `Event(a: 1, b: "x")`, without absent fields.
 fn payload_text(system: &System, payload: &Payload, values: &[Option<Value>]) -> String {
-    call_text(system, &payload.name.text, &payload.fields, values)
+    call_text(system, &payload.name.text, &payload.fields, values, wire_text)
 }
 
 fn row_event_text(system: &System, RowEvent { row, event: (id, values) }: &RowEvent) -> String {
@@ -242,10 +242,18 @@ fn row_event_text(system: &System, RowEvent { row, event: (id, values) }: &RowEv
     format!("{}[{}]: {event}", entity.name, wire::encode_value(system, &entity.key.ty, key))
 }
 
+/// A way to write a value of a type.
+pub(crate) type ValueText = fn(&System, &Type, &Value) -> String;
+
+/// A value as JSON.
+pub(crate) fn wire_text(system: &System, ty: &Type, value: &Value) -> String {
+    wire::encode_value(system, ty, value).to_string()
+}
+
 /// `name(a: 1, b: "x")`, without absent fields.
-pub(crate) fn call_text(system: &System, name: &str, fields: &[Field], values: &[Option<Value>]) -> String {
+pub(crate) fn call_text(system: &System, name: &str, fields: &[Field], values: &[Option<Value>], value_text: ValueText) -> String {
     let fields = fields.iter().zip(values).filter_map(|(field, value)| {
-        value.as_ref().map(|value| format!("{}: {}", field.name, wire::encode_value(system, &field.ty, value)))
+        value.as_ref().map(|value| format!("{}: {}", field.name, value_text(system, &field.ty, value)))
     });
     format!("{name}({})", fields.collect::<Vec<_>>().join(", "))
 }
@@ -255,13 +263,11 @@ fn changes(system: &System, entity: EntityId, before: Option<&Row>, after: Optio
     let Some(after) = after else { return Vec::new() };
     let fields = system.entity(entity).fields.iter().enumerate();
     let differing = fields.filter_map(|(index, field)| {
-        let old = before.and_then(|row| value_text(system, field, row.fields[index].as_ref()));
-        let new = value_text(system, field, after.fields[index].as_ref());
-        if old == new { None } else { Some(Change { field: field.name.text.clone(), before: old, after: new }) }
+        let values = [before.and_then(|row| row.fields[index].as_ref()), after.fields[index].as_ref()];
+        let [before, after] = values.map(|value| Some(wire_text(system, &field.ty, value?)));
+        let millis = |value: Option<&Value>| if let Value::Int(millis) = value? { Some(i128::from(*millis)) } else { None };
+        let lengths = system.is_duration(&field.ty).then_some(values.map(millis));
+        if before == after { None } else { Some(Change { field: field.name.text.clone(), before, after, lengths }) }
     });
     differing.collect()
-}
-
-fn value_text(system: &System, field: &Field, value: Option<&Value>) -> Option<String> {
-    Some(wire::encode_value(system, &field.ty, value?).to_string())
 }

@@ -1,0 +1,103 @@
+//! Keeps the fields that nothing observes from multiplying the arrangements.
+//!
+//! A form has 50 optional fields that no guard and no rule reads. The built-in rule `facts_hold` still tests each of
+//! them, such as that it is absent in the first state. Their combinations would be 2^50 arrangements.
+//!
+//! The *core* of an arrangement has the states, the keys, and all that the declaration observes. Any other class is
+//! *passive*: it is only copied. A *projection* is the core with one passive class. Three facts make it enough to
+//! continue from an arrangement only if one of its projections is new:
+//!
+//! 1. The core of a world and of an input decides the outcome, and the next core.
+//! 2. A projection of them decides the same projection of the next world, because values never leave their class.
+//! 3. Each rule is broken in some projection if it is broken at all: a fact is about one field.
+//!
+//! So by induction on its path, each projection of a reachable world is reached, and after as few steps.
+//!
+//! The first two are known only of the interpreter. In a test of generated code, all classes that are read form the core.
+
+use super::arrangement::FlatRow;
+use super::value_class::ValueClass;
+use crate::support::fast_map::{Map, Set};
+use selvedge_spec::places::{FlatValues, PerPlace, PlaceId, ValuePlaces};
+use std::collections::BTreeSet;
+
+/// The places that a projection adds to the core, in ascending order.
+pub(super) type Projection = Vec<PlaceId>;
+
+/// The division of the places of a search. One that nothing reads is in neither part.
+pub(super) struct Projections {
+    is_core: PerPlace<bool>,
+    pub(super) all: Vec<Projection>,
+}
+
+impl Projections {
+    /// Divides the `classes`. `index` has the position among them of the class of each place.
+    pub(super) fn new(
+        places: &ValuePlaces<'_>,
+        classes: &[ValueClass],
+        index: &PerPlace<usize>,
+        tests_code: bool,
+    ) -> Self {
+        // A field has a value only if its record has, so a class takes those of its records with it.
+        let with_records = |mut pending: Vec<usize>| {
+            let mut found = BTreeSet::new();
+            while let Some(class) = pending.pop() {
+                if found.insert(class) {
+                    let records = classes[class].members.iter().filter_map(|member| places.all[*member].parent);
+                    pending.extend(records.map(|record| index[record]));
+                }
+            }
+            found
+        };
+
+        let read = || (0..classes.len()).filter(|class| !classes[*class].is_unread);
+        let core = with_records(read().filter(|class| tests_code || classes[*class].is_observed).collect());
+        let projection = |passive: usize| {
+            let own = with_records(vec![passive]);
+            let members: BTreeSet<_> = own.difference(&core).flat_map(|class| &classes[*class].members).collect();
+            members.into_iter().copied().collect()
+        };
+        Self {
+            is_core: index.with_each(|place| core.contains(&index[place])),
+            all: read().filter(|class| !core.contains(class)).map(projection).collect(),
+        }
+    }
+
+    pub(super) fn is_core(&self, place: PlaceId) -> bool {
+        self.is_core[place]
+    }
+
+    /// Returns true for the places of the core and of one projection.
+    pub(super) fn shows(&self, projection: &[PlaceId], place: PlaceId) -> bool {
+        self.is_core(place) || projection.binary_search(&place).is_ok()
+    }
+}
+
+/// The projections that a search has reached: for each core, the index of a projection with its further values.
+#[derive(Default)]
+pub(super) struct KnownProjections(Map<Vec<FlatRow>, Set<(usize, FlatValues)>>);
+
+impl KnownProjections {
+    /// Adds the projections of a representative with this core. Returns true if any of them is new.
+    pub(super) fn insert(
+        &mut self,
+        places: &ValuePlaces<'_>,
+        projections: &Projections,
+        core: Vec<FlatRow>,
+        rows: &[FlatRow],
+    ) -> bool {
+        let cores = self.0.len();
+        let known = self.0.entry(core).or_default();
+        let mut is_new = false;
+        for (index, projection) in projections.all.iter().enumerate() {
+            let mut values = Vec::new();
+            for row in rows {
+                let fields = places.entities[row.entity.0];
+                let stored = projection.iter().filter(|place| fields.contains(**place));
+                values.extend(stored.map(|place| row.values[place.offset_from(fields.start)].clone()));
+            }
+            is_new |= !values.is_empty() && known.insert((index, values));
+        }
+        is_new || self.0.len() > cores
+    }
+}
