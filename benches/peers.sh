@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compares four checkers on nine bounded systems: Selvedge's exact engine, SPIN and rumur on the exported systems, and stateright alone on
+# Compares four checkers on nine bounded systems: `selvedge check`, SPIN and rumur on the exported systems, and stateright alone on
 # the generated code. All have to find the same numbers of worlds and steps. Figures are CPU seconds (user and system) of one thread,
 # without compilation. Selvedge also parses the declaration, evaluates every rule and reports paths; the others only explore.
 # The tickets have time: SPIN and rumur get their system without clocks, and stateright cannot run them. The exact engine and SPIN take
@@ -138,23 +138,23 @@ seats() {
     echo
 }
 
-generated() { race "$1, \`$3\`" "$2" "$3" "$release/exact" "$2" "$3" 1; }
-interpreted() { race "$1, interpreted" "$2" model "$release/selvedge" check "$2" --bound model --no-symmetry --threads 1 --quiet --format json; }
+# checked TITLE FILE BOUND
+checked() { race "$@" "$release/selvedge" check "$2" --bound "$3" --no-symmetry --threads 1 --quiet --format json; }
 
 {
     printf '| system, bound | worlds | Selvedge | %s | SPIN, memory fitted | %s | stateright %s |\n| --- | ---: | ---: | ---: | ---: | ---: | ---: |\n' \
         "$(spin -V | sed 's/Spin Version \([0-9.]*\).*/SPIN \1/')" "$(rumur --version 2>&1 | sed 's/Rumur version v\([0-9.]*\).*/rumur \1/')" \
         "$(sed -n '/^name = "stateright"$/{n;s/version = "\(.*\)"/\1/p}' Cargo.lock)"
-    without_code=yes interpreted "faulty commitment" checker/tests/known_answers/acp_nb_wrong.life
-    interpreted "readers and writers" checker/tests/known_answers/created/rw.life
-    interpreted "atomic commitment" checker/tests/known_answers/created/acp_sb.life
-    interpreted "token ring" checker/tests/known_answers/created/tokenring.life
-    generated WorkerDeployment model/src/worker_deployment.rs ci
-    generated WorkerDeployment model/src/worker_deployment.rs wide
-    pairs=1 generated "two-phase commit" checker/tests/engine/two_phase.life eight
-    pairs=1 generated LoomAgent model/src/loom_agent.rs peers
+    without_code=yes checked "faulty commitment" checker/tests/known_answers/acp_nb_wrong.life model
+    checked "readers and writers" checker/tests/known_answers/created/rw.life model
+    checked "atomic commitment" checker/tests/known_answers/created/acp_sb.life model
+    checked "token ring" checker/tests/known_answers/created/tokenring.life model
+    checked 'WorkerDeployment, `ci`' model/src/worker_deployment.rs ci
+    checked 'WorkerDeployment, `wide`' model/src/worker_deployment.rs wide
+    pairs=1 checked 'two-phase commit, `eight`' checker/tests/engine/two_phase.life eight
+    pairs=1 checked 'LoomAgent, `peers`' model/src/loom_agent.rs peers
     { sed '$d' examples/tickets/src/lifecycle.life; cat benches/tickets.bound; echo '}'; } >"$place/tickets.life"
-    pairs=1 without_code=yes interpreted "tickets with two bookings" "$place/tickets.life"
+    pairs=1 without_code=yes checked "tickets with two bookings" "$place/tickets.life" model
     printf '\nUp to WorkerDeployment, the figures of Selvedge and SPIN are medians of five paired runs. SPIN clears its stack and its hash table first,'
     printf ' so *memory fitted* has the least sizes of both that the system needs, which a user knows only after a first run.\n'
     known_answers

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Uses the site that `packaging/build.sh site` has built, in headless Chromium.
+# Uses the site that `packaging/build.sh site` has built, in headless Chromium, or with `BROWSER_UNDER_TEST=firefox-esr` in Firefox.
 #
 #   playground/test.sh page                     the tests of the page
 #   playground/test.sh corpus COMMAND FILE...   compares its verdicts with those of the command
@@ -11,7 +11,8 @@ source packaging/tools.sh
 export SITE=$target/dist/site
 [[ -f playground/tests/${1:-}.ts ]] || fail "name \`page\`, \`corpus\` or \`measure\`"
 [[ -f $SITE/playground/checker.wasm ]] || fail "there is no site; \`packaging/build.sh site\` builds it"
-command -v chromium >/dev/null || fail "\`chromium\` is missing; on Debian, \`apt install chromium\` installs it"
+browser=${BROWSER_UNDER_TEST:-chromium}
+command -v "$browser" >/dev/null || fail "\`$browser\` is missing; on Debian, \`apt install $browser\` installs it"
 
 # The program lies where Node.js finds the packages.
 program=playground/node_modules/.cache/$1.mjs

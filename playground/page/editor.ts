@@ -1,7 +1,7 @@
 // The editor for the declaration, and the read-only one for Rust.
 
 import { defaultKeymap, history, historyKeymap, isolateHistory } from "@codemirror/commands";
-import { bracketMatching, indentUnit, StreamLanguage, syntaxHighlighting } from "@codemirror/language";
+import { bracketMatching, indentOnInput, indentUnit, StreamLanguage, syntaxHighlighting } from "@codemirror/language";
 import { rust } from "@codemirror/legacy-modes/mode/rust";
 import { type Diagnostic, lintGutter, lintKeymap, setDiagnostics } from "@codemirror/lint";
 import { Compartment, EditorState, type Line, Transaction } from "@codemirror/state";
@@ -23,6 +23,7 @@ export class Editor {
       bracketMatching(),
       highlightSpecialChars(),
       indentUnit.of("    "),
+      indentOnInput(),
       keymap.of([...defaultKeymap, ...historyKeymap, ...lintKeymap]),
       selvedge,
       EditorView.lineWrapping,
@@ -47,6 +48,10 @@ export class Editor {
       scrollIntoView: true,
       annotations: [isolateHistory.of("full"), Transaction.addToHistory.of(changes.to > 0)],
     });
+  }
+
+  focus(): void {
+    this.#view.focus();
   }
 
   showProblems(description: Description): void {

@@ -4,7 +4,7 @@ declare module "checker" {
   export function initSync(options: { module: WebAssembly.Module }): void;
   export function describe(text: string): string;
   export function api(text: string): string;
-  export function check(text: string): string;
+  export function check(text: string, columns: number): string;
 }
 
 declare module "*.life" {

@@ -30,10 +30,19 @@ const TOKENS: Token[] = grammar.patterns.map(({ name, match, begin, end, pattern
   };
 });
 
-function token(stream: StringStream, state: { open?: Token }): string | null {
+interface State {
+  /** The token that goes on from the line before. */
+  open?: Token;
+  /** The number of open brackets. */
+  depth: number;
+}
+
+function token(stream: StringStream, state: State): string | null {
   const found = state.open ?? TOKENS.find(({ begin }) => stream.match(begin));
   if (!found) {
     if (!stream.eatWhile(/\w/)) stream.next();
+    if (/[{([]/.test(stream.current())) state.depth += 1;
+    if (/[})\]]/.test(stream.current())) state.depth = Math.max(0, state.depth - 1);
     return null;
   }
   state.open = found.rest && !stream.match(found.rest) ? found : undefined;
@@ -43,6 +52,7 @@ function token(stream: StringStream, state: { open?: Token }): string | null {
 
 export const selvedge = StreamLanguage.define({
   token,
-  startState: () => ({}),
-  languageData: { commentTokens: { line: "//" } },
+  startState: (): State => ({ depth: 0 }),
+  indent: ({ depth }, textAfter, { unit }) => unit * Math.max(0, depth - Number(/^[})\]]/.test(textAfter))),
+  languageData: { commentTokens: { line: "//" }, indentOnInput: /^\s*[})\]]$/ },
 });

@@ -4,15 +4,25 @@ import loomAgent from "examples/loom_agent.life";
 import order from "examples/order.life";
 import tcp from "../../examples/library/src/tcp.life";
 import service from "../../examples/tickets/src/lifecycle.life";
-import { byId, prose, terminal } from "./dom";
+import { byId, element, prose, terminal } from "./dom";
 import { Editor, rustViewer } from "./editor";
 import { fitsInLink, fragmentOf, textOf } from "./link";
-import { messageOf } from "./protocol";
-import { showChecked, showDiagrams, showObstacle, showProgress, showStatus } from "./results";
+import { type Checked, messageOf, type Progress } from "./protocol";
+import { reportColumns, showChecked, showDiagrams, showEffort, showObstacle, showProgress, showStatus } from "./results";
 import { run } from "./runner";
 import { connectTabs } from "./tabs";
 
 const EXAMPLES: Record<string, string> = { order, tcp, loomAgent, service };
+
+const SKELETON = `machine Door {
+    states initial Closed, Open, final Gone;
+    open: Closed -> Open;
+    close: Open -> Closed;
+    remove: Open -> Gone;
+
+    reach removed: self in Gone;
+}
+`;
 
 /** The milliseconds without a key after which work begins. A held key would otherwise start a worker for each letter. */
 const PAUSE = 40;
@@ -52,6 +62,7 @@ function restart(): void {
 }
 
 async function examine(text: string, signal: AbortSignal): Promise<void> {
+  if (text.trim() === "") return offerSkeleton();
   const description = await run("describe", text, signal);
   editor.showProblems(description);
   if (description.kind === "invalid") {
@@ -62,9 +73,41 @@ async function examine(text: string, signal: AbortSignal): Promise<void> {
   showDiagrams(description.diagrams);
   isApiDue = true;
   showApiIfVisible();
-  const markLine = (line: number | null) => editor.markLine(line);
-  const checked = await run("check", text, signal, (progress) => showProgress(progress, markLine));
-  showChecked(checked, description.warnings, markLine);
+  showChecked(await check(text, signal), description.warnings, markLine);
+}
+
+function markLine(line: number | null): void {
+  editor.markLine(line);
+}
+
+/** Runs a check, and shows every second how far it has come. */
+async function check(text: string, signal: AbortSignal): Promise<Checked> {
+  const started = performance.now();
+  let worlds = 0;
+  const clock = setInterval(() => showEffort(Math.round((performance.now() - started) / 1000), worlds), 1000);
+  function note(progress: Progress): void {
+    worlds = progress.worlds;
+    showProgress(progress, markLine);
+  }
+
+  try {
+    return await run("check", text, signal, { columns: reportColumns(), showProgress: note });
+  } finally {
+    clearInterval(clock);
+  }
+}
+
+function offerSkeleton(): void {
+  editor.showProblems({ kind: "valid", warnings: [], diagrams: [] });
+  showDiagrams([]);
+  showRust("");
+  const start = element("button", "", "Start from a skeleton");
+  start.onclick = () => {
+    editor.text = SKELETON;
+    editor.focus();
+  };
+  const words = prose("", "Write a `machine`, or paste a `.life` file or a Rust file with `lifecycle! { ... }`.");
+  showObstacle("empty", "The editor is empty", element("div", "", words, start));
 }
 
 async function showApiIfVisible(): Promise<void> {

@@ -64,7 +64,10 @@ export interface Checked {
 }
 
 export interface Progress {
-  method: string;
+  /** The method that begins; `null` while one goes on. */
+  method: string | null;
+  /** The number of worlds that its search has found. */
+  worlds: number;
   so_far: Checked | null;
 }
 
@@ -82,6 +85,8 @@ export type Z3Module = WebAssembly.Module | string;
 export interface WorkerRequest {
   task: Task;
   text: string;
+  /** The width of the report, in characters. */
+  columns: number;
   checker: WebAssembly.Module;
   /** Absent until a check has asked for it. */
   z3?: Z3Module;

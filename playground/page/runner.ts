@@ -88,18 +88,18 @@ export async function run<T extends Task>(
   task: T,
   text: string,
   signal: AbortSignal,
-  showProgress?: ShowProgress,
+  { columns = 0, showProgress }: { columns?: number; showProgress?: ShowProgress } = {},
 ): Promise<Answers[T]> {
   const abandoned: number[] = [];
   for (;;) {
-    const request = { task, text, checker: await checker, z3: task === "check" ? z3 : undefined, abandoned };
+    const request = { task, text, columns, checker: await checker, z3: task === "check" ? z3 : undefined, abandoned };
     const ending = await ask(request, signal, showProgress);
     if (ending.kind === "answer") return JSON.parse(ending.json);
 
     if (ending.kind === "timeout") {
       abandoned.push(ending.question);
     } else {
-      showProgress?.({ method: "loading the solver Z3", so_far: null });
+      showProgress?.({ method: "loading the solver Z3", worlds: 0, so_far: null });
       z3Download ??= compile("z3-built.wasm").catch((error) => `${messageOf(error)}. Reload the page to try again`);
       z3 = await z3Download;
     }

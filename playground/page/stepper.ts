@@ -1,35 +1,71 @@
 // Steps through the paths of a report. The drawing marks the state after a step, and the editor the line that decides it.
 
-import { element, prose } from "./dom";
+import { draw, element, prose } from "./dom";
 import type { Checked, Path, Step } from "./protocol";
 
 export type MarkLine = (line: number | null) => void;
 
-/** A drawing from left to right that has more pixels would be too small to read. That from top to bottom replaces it. */
-const MAX_WIDTH = 860;
+/** The reader's place in a stepper. */
+export interface Place {
+  rule: string;
+  /** The index among the listed steps. */
+  step: number;
+  /** The name of the control that has the focus. */
+  focus?: string;
+}
 
-export function stepper({ outline: { paths }, figures }: Checked, markLine: MarkLine): HTMLElement {
+/** Returns the place in the stepper within an element, if it has one. */
+export function placeIn(panel: HTMLElement): Place | undefined {
+  const section = panel.querySelector<HTMLElement>(".stepper");
+  if (!section) return undefined;
+  const step = [...section.querySelectorAll(".steps li")].findIndex((item) => item.ariaCurrent);
+  const focus = section.querySelector(":focus")?.getAttribute("name") ?? undefined;
+  return { rule: section.dataset.rule ?? "", step, focus };
+}
+
+/** Gives the focus back to the control that had it, once the new stepper is on the page. */
+export function restoreFocus(panel: HTMLElement, place?: Place): void {
+  if (place?.focus) panel.querySelector<HTMLElement>(`.stepper [name=${place.focus}]`)?.focus({ preventScroll: true });
+  const list = panel.querySelector<HTMLElement>(".steps");
+  if (list) centreCurrent(list);
+}
+
+function centreCurrent(list: HTMLElement): void {
+  const item = list.querySelector<HTMLElement>("[aria-current]");
+  if (item) list.scrollTop = item.offsetTop - (list.clientHeight - item.clientHeight) / 2;
+}
+
+export function stepper({ outline: { paths }, figures }: Checked, markLine: MarkLine, place?: Place): HTMLElement {
   const title = element("h2", "");
   const choice = element("select", "", ...paths.map((path) => new Option(path.rule)));
   choice.ariaLabel = "Rule";
-  const body = element("div", "");
+  choice.name = "rule";
+  const kept = paths.findIndex((path) => path.rule === place?.rule);
+  choice.selectedIndex = Math.max(kept, 0);
 
-  function showChosen(): void {
+  const body = element("div", "");
+  const rule = paths.length > 1 ? choice : element("code", "", choice.value);
+  const section = element("section", "stepper", element("div", "heading", title, rule), body);
+
+  function showChosen(step: number): void {
     const path = paths[choice.selectedIndex];
     if (!path) return;
+    section.dataset.rule = path.rule;
     title.textContent = path.is_counterexample ? "Counterexample to" : "Path to";
-    body.replaceChildren(...path.remarks.map((remark) => prose("remark", remark)), pathView(path, figures, markLine));
+    const view = pathView(path, figures, markLine, Math.min(step, path.steps.length - 1));
+    body.replaceChildren(...path.remarks.map((remark) => prose("remark", remark)), view);
   }
-  choice.onchange = showChosen;
-  showChosen();
-
-  const rule = paths.length > 1 ? choice : element("code", "", choice.value);
-  return element("section", "stepper", element("div", "heading", title, rule), body);
+  choice.onchange = () => showChosen(0);
+  showChosen(place && kept >= 0 ? place.step : 0);
+  return section;
 }
 
-function pathView({ steps, is_counterexample }: Path, figures: Checked["figures"], markLine: MarkLine): HTMLElement {
+function pathView(path: Path, figures: Checked["figures"], markLine: MarkLine, first: number): HTMLElement {
+  const { steps, is_counterexample } = path;
   const back = element("button", "", "← Back");
   const next = element("button", "", "Next →");
+  back.name = "back";
+  next.name = "next";
   const position = element("output", "faint");
   const figure = element("figure", "");
   const list = element("ol", "steps");
@@ -41,7 +77,7 @@ function pathView({ steps, is_counterexample }: Path, figures: Checked["figures"
     if (!step || !(item instanceof HTMLElement)) return;
     list.children[current]?.removeAttribute("aria-current");
     item.ariaCurrent = "step";
-    list.scrollTop = item.offsetTop - (list.clientHeight - item.clientHeight) / 2;
+    centreCurrent(list);
     current = index;
 
     // A disabled button would lose the focus.
@@ -50,10 +86,9 @@ function pathView({ steps, is_counterexample }: Path, figures: Checked["figures"
     position.value = `Step ${step.number} of ${steps.at(-1)?.number}`;
     // The path to a hazard moves the editor only when the reader asks for it.
     if (is_counterexample || list.isConnected) markLine(step.line);
-    // The renderer of diagrams escapes all names. A step such as a wait leaves the drawing as it is.
-    figure.innerHTML = figures[`${step.entity}.${step.state}`] ?? figure.innerHTML;
+    // A step such as a wait leaves the drawing as it is.
+    draw(figure, figures[`${step.entity}.${step.state}`] ?? figure.innerHTML);
     figure.dataset.entity = step.entity || figure.dataset.entity || "";
-    figure.classList.toggle("is-wide", Number(figure.querySelector(".across")?.getAttribute("width")) > MAX_WIDTH);
   }
 
   for (const [index, step] of steps.entries()) list.appendChild(stepItem(step)).onclick = () => goTo(index);
@@ -64,7 +99,7 @@ function pathView({ steps, is_counterexample }: Path, figures: Checked["figures"
     if (key === "ArrowLeft") back.click();
     if (key === "ArrowRight") next.click();
   };
-  goTo(0);
+  goTo(first);
   return view;
 }
 

@@ -1,10 +1,10 @@
 // A worker, which answers one request after another. The page discards it after a failure.
 
 import { api, check, describe, initSync } from "checker";
-import { messageOf, type WorkerReply, type WorkerRequest, type Z3Module } from "./protocol";
+import { messageOf, type Task, type WorkerReply, type WorkerRequest, type Z3Module } from "./protocol";
 import { type QuestionTimer, Solver, startZ3, type Z3 } from "./z3";
 
-const TASKS = { api, check, describe };
+const TASKS: Record<Task, (text: string, columns: number) => string> = { api, check, describe };
 
 /** The running Z3, or the reason why there is none. */
 let z3: Z3 | string | undefined;
@@ -57,7 +57,7 @@ function explain(error: unknown): string {
   if (panic !== undefined) return `This is a fault of Selvedge. It ${panic}`;
   // Without a panic, Rust traps only if an allocation fails, and the browser throws if its stack is full.
   const isExhausted = error instanceof WebAssembly.RuntimeError || error instanceof RangeError;
-  const advice = "Try a smaller bound, or `selvedge check` on your own machine";
+  const advice = "Run `selvedge check` on your own machine, which can use more";
   return isExhausted ? `The memory seems to be exhausted (${error.message}). ${advice}.` : messageOf(error);
 }
 
@@ -66,7 +66,7 @@ addEventListener("message", async ({ data: request }: MessageEvent<WorkerRequest
     initSync({ module: request.checker });
     if (request.z3 !== undefined) z3 ??= await tryToStart(request.z3);
     timer = timerWithout(request.abandoned);
-    reply({ kind: "answer", json: TASKS[request.task](request.text) });
+    reply({ kind: "answer", json: TASKS[request.task](request.text, request.columns) });
   } catch (error) {
     reply({ kind: "failure", message: explain(error) });
   }

@@ -6,14 +6,20 @@
 
 use crate::expand::{Feature, Runtime};
 use crate::inline::expand_inline;
+use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::{Diagnostic, examine, source};
 use syn::visit_mut::{self, VisitMut};
 use syn::{Attribute, Expr, ExprLit, Fields, FieldsNamed, ImplItem, Item, ItemImpl, Lit, Meta, Path, Type, Visibility};
 
+fn declaration_in(text: &str) -> Result<TokenStream, String> {
+    let mut found = source::declarations(text, crate::is_rust(text)).map_err(|error| error.message)?;
+    Ok(found.pop().unwrap_or_default())
+}
+
 /// Lists the errors that the macro reports, each with its line. Unlike the checker, it refuses names that collide in Rust.
 pub(crate) fn macro_errors(text: &str) -> Vec<(usize, String)> {
-    let Ok(declaration) = source::tokens(text) else { return Vec::new() };
+    let Ok(declaration) = declaration_in(text) else { return Vec::new() };
     let analysis = examine(declaration, true);
     let located = analysis.diagnostics.into_iter().map(|Diagnostic { at, message, help, .. }| {
         let help = help.map_or(String::new(), |help| format!("\nhelp: {help}"));
@@ -26,7 +32,7 @@ pub(crate) fn public_items(text: &str) -> Result<String, String> {
     if let Some((line, error)) = macro_errors(text).first() {
         return Err(format!("In line {line}, {error}"));
     }
-    let declaration = source::tokens(text).map_err(|error| error.message)?;
+    let declaration = declaration_in(text)?;
     let expansion =
         expand_inline(declaration, &Runtime { path: quote!(::selvedge), greatest_feature: Some(Feature::Store) });
     let mut file: syn::File = syn::parse2(expansion).map_err(|error| error.to_string())?;

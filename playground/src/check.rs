@@ -1,7 +1,8 @@
 //! The check of a declaration, with the drawings for stepping through its paths.
 
-use crate::PATH;
+use crate::path_of;
 use selvedge_engine::__private::check::PlanProgress;
+use selvedge_engine::__private::progress::Watch;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::{CheckPlan, Options};
 use selvedge_report::report::{self, Outline, Report, Style, has_final_violation};
@@ -9,12 +10,8 @@ use selvedge_spec::docgen::{AnyState, Diagram, DiagramMarks};
 use selvedge_spec::ir::{EntityId, System};
 use serde::Serialize;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-
-/// The memory for worlds. WebAssembly can address 4 GiB, and a table that doubles needs three times its size for a moment.
-const MAX_BYTES: u64 = 1 << 30;
-
-const TEXT_STYLE: Style = Style { colour: true, width: 100, verbose: false };
 
 #[derive(Serialize)]
 pub(crate) struct Checked {
@@ -27,36 +24,39 @@ pub(crate) struct Checked {
 }
 
 impl Checked {
-    pub(crate) fn of(text: &str) -> Result<Self, CommandError> {
-        let declaration = Declaration::parse(PATH, text, false)?;
-        let mut options = Options { threads: Some(1), ..Options::default() };
-        options.limits.bytes = Some(MAX_BYTES);
+    pub(crate) fn of(text: &str, columns: usize) -> Result<Self, CommandError> {
+        let declaration = Declaration::parse(path_of(text), text, false)?;
+        let watch = Watch::reporting_to(|search| show(&Progress { method: None, worlds: search.found, so_far: None }));
+        let mut options = Options { threads: Some(1), watch: Arc::new(watch), ..Options::default() };
         options.unbounded.after_full_room = true;
+
         let has_shown_violation = AtomicBool::new(false);
         let observer = |progress: &PlanProgress<'_>| {
             let violated = progress.report.filter(|report| has_final_violation(report));
             let is_news = violated.is_some() && !has_shown_violation.swap(true, Ordering::Relaxed);
-            show(&Progress { method: progress.method, so_far: if is_news { violated.map(Self::new) } else { None } });
+            let so_far = if is_news { violated.map(|report| Self::new(report, columns)) } else { None };
+            show(&Progress { method: Some(progress.method), worlds: 0, so_far });
         };
-        Ok(Self::new(&CheckPlan::new().observed_by(&observer).check_interpreted(&declaration, &options)?))
+        Ok(Self::new(&CheckPlan::new().observed_by(&observer).check_interpreted(&declaration, &options)?, columns))
     }
 
-    fn new(report: &Report) -> Self {
+    fn new(report: &Report, columns: usize) -> Self {
         let outline = Outline::of(report);
         let reports = std::slice::from_ref(report);
         Self {
             figures: figures(&report.declaration.system, &outline),
             outline,
-            text: report::text(report.verdict, reports, TEXT_STYLE),
+            text: report::text(report.verdict, reports, Style { colour: true, width: columns, verbose: false }),
             json: selvedge_render::json(report.verdict, reports),
         }
     }
 }
 
-/// The message before each method.
+/// The message before each method, and now and then during a search.
 #[derive(Serialize)]
 struct Progress<'a> {
-    method: &'a str,
+    method: Option<&'a str>,
+    worlds: u64,
     /// The first report with a violation. The other rules can take much longer.
     so_far: Option<Checked>,
 }

@@ -1,10 +1,10 @@
 //! All that the page shows of a declaration without checking it.
 
-use crate::PATH;
 use crate::api::macro_errors;
+use crate::path_of;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::declaration::{DeclarationError, examine_text};
-use selvedge_spec::docgen;
+use selvedge_spec::docgen::{AnyState, Diagram, DiagramMarks};
 use selvedge_spec::ir::EntityId;
 use serde::Serialize;
 
@@ -23,7 +23,7 @@ pub(crate) struct EntityDiagram {
 
 impl Description {
     pub(crate) fn of(text: &str) -> Self {
-        match examine_text(PATH, text) {
+        match examine_text(path_of(text), text) {
             Ok(valid) => Self::Valid { warnings: macro_errors(text), diagrams: diagrams(&valid) },
             Err(refused) => Self::Invalid { errors: refused.errors, text: refused.error.message },
         }
@@ -36,7 +36,8 @@ fn diagrams(declaration: &Declaration) -> Vec<EntityDiagram> {
     entities
         .map(|(index, entity)| EntityDiagram {
             entity: entity.name.text.clone(),
-            svg: docgen::svg(system, EntityId(index)),
+            svg: Diagram::new(system, EntityId(index), AnyState::Once)
+                .figure(&format!("e{index}"), &DiagramMarks::default()),
         })
         .collect()
 }

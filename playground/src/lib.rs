@@ -16,8 +16,15 @@ mod inline;
 #[cfg(target_family = "wasm")]
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// The name of the editor's text in messages.
-const PATH: &str = "playground.life";
+/// Returns true if a text has its declaration in a call of the macro.
+fn is_rust(text: &str) -> bool {
+    selvedge_spec::source::lifecycles(text).is_ok_and(|calls| !calls.is_empty())
+}
+
+/// Names the editor's text in messages. The extension decides how it is read.
+fn path_of(text: &str) -> &'static str {
+    if is_rust(text) { "playground.rs" } else { "playground.life" }
+}
 
 /// Returns the errors of a declaration, or its warnings and diagrams.
 #[cfg_attr(target_family = "wasm", wasm_bindgen)]
@@ -35,13 +42,13 @@ pub fn api(text: &str) -> Result<String, String> {
     Ok(finish(&api::public_items(text)?))
 }
 
-/// Does what `selvedge check` does without options.
+/// Does what `selvedge check` does without options, in a terminal with this many columns.
 ///
 /// # Errors
 /// If the declaration is invalid, or its bound is too large.
 #[cfg_attr(target_family = "wasm", wasm_bindgen)]
-pub fn check(text: &str) -> Result<String, String> {
-    Ok(finish(&check::Checked::of(text).map_err(|error| error.message)?))
+pub fn check(text: &str, columns: usize) -> Result<String, String> {
+    Ok(finish(&check::Checked::of(text, columns).map_err(|error| error.message)?))
 }
 
 fn finish(answer: &impl serde::Serialize) -> String {

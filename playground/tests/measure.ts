@@ -73,7 +73,7 @@ async function saveScreenshot(width: number, colorScheme: "light" | "dark"): Pro
   await page.close();
 }
 
-for (const width of [1400, 400]) {
+for (const width of [1280, 400]) {
   await saveScreenshot(width, "light");
   await saveScreenshot(width, "dark");
 }

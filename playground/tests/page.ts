@@ -67,7 +67,7 @@ test("the keyboard reaches the steps and every panel", async () => {
   assert.match(await page.innerText(".deciding"), /refund: Paid -> Paid/);
 
   await press("Shift+Tab", "Shift+Tab", "Shift+Tab", "ArrowRight");
-  await page.getByAltText("The states and transitions of Order").waitFor();
+  await page.locator("#diagram .lifecycle:visible").getByText("Shipped").waitFor();
   await press("ArrowRight");
   await page.locator("#rust").getByText("pub struct Order<").waitFor();
   await press("End");
@@ -102,6 +102,88 @@ test("a counterexample shows while other rules are still checked", async () => {
   });
   await replaceText(page, readFileSync("checker/tests/corpus/faulty/rentals.life", "utf8"));
   await page.locator("body.seen").waitFor({ timeout: 600_000 });
+});
+
+test("the stepper keeps its place and its focus when the check ends", async () => {
+  // The first counterexample comes before Z3 is needed, so the check cannot end until the file is released.
+  const z3 = Promise.withResolvers<void>();
+  faults.set("/playground/z3-built.wasm", (content) => z3.promise.then(() => content));
+  const text = `machine Meter {
+    low: u32 = 0; high: u32 = 0;
+    states initial A, B, C, D;
+    b: A -> B; c: B -> C; d: C -> D;
+    add(n: u32): D when self.high + input.n < 4000000000 => set { low = self.low + input.n, high = self.high + input.n };
+    never deep: self in D;
+    always equal: self.low == self.high;
+  }`;
+  await page.goto(linkTo(text));
+  await page.getByText("Next →").click();
+  await page.keyboard.press("Enter");
+  assert.equal(await page.getAttribute("#results", "data-status"), "busy");
+  await page.locator("#effort", { hasText: /\d s$/ }).waitFor();
+
+  z3.resolve();
+  assert.equal(await status(page), "violated");
+  assert.equal(await page.innerText(".controls output"), "Step 3 of 4");
+  assert.equal(await page.innerText(":focus"), "Next →");
+});
+
+test("at the limit of steps, the page counts its worlds and gives the command's answer", async () => {
+  await page.goto(linkTo(readFileSync("playground/tests/limits/steps.life")));
+  await page.locator("#effort", { hasText: /worlds, \d+ s/ }).waitFor({ timeout: 600_000 });
+  assert.equal(await status(page), "incomplete");
+  assert.doesNotMatch(await page.innerText("#verdicts"), /(?<!selvedge check )--[a-z]/);
+});
+
+for (const width of [1280, 400]) {
+  test(`at ${width} pixels, no panel is wider than the page`, async () => {
+    await page.setViewportSize({ width, height: 800 });
+    await open(PLAYGROUND);
+    const overflow = DOOR.replace("{", "{ n: u8 = 0;").replace("}", "add: Shut => set { n = self.n + 1 }; }");
+    for (const text of [await editorText(page), overflow]) {
+      await replaceText(page, `${text}\n`);
+      await status(page);
+      for (const name of ["Verdicts", "Diagram", "Report"]) {
+        await page.getByRole("tab", { name }).click();
+        const hidden = await page.getByRole("tabpanel", { name }).evaluate((panel) => {
+          const parts = [document.documentElement, panel, ...panel.querySelectorAll("pre")];
+          return Math.max(...parts.map((part) => part.scrollWidth - part.clientWidth));
+        });
+        assert.equal(hidden, 0, name);
+      }
+    }
+  });
+}
+
+test("an empty editor offers a skeleton that holds, and a new line is indented", async () => {
+  await open(PLAYGROUND);
+  await page.getByRole("textbox").press("Control+a");
+  await page.keyboard.press("Delete");
+  await page.getByText("Start from a skeleton").click();
+  assert.equal(await status(page), "holds");
+
+  await page.keyboard.press("End");
+  await page.keyboard.press("Enter");
+  await page.keyboard.type("// a");
+  assert.match(await editorText(page), /^machine Door \{\n {4}\/\/ a\n/);
+});
+
+test("a pasted call of the macro is checked, and has an API", async () => {
+  assert.equal(await open(linkTo(`use std::fmt;\n\nselvedge::lifecycle! {\n${DOOR}\n}`)), "holds");
+  await page.getByRole("tab", { name: "Rust API" }).click();
+  await page.locator("#rust").getByText("pub struct Door<").waitFor();
+});
+
+test("after an error, the diagram says why it is missing", async () => {
+  assert.equal(await open(linkTo("machine Door {")), "invalid");
+  await page.getByRole("tab", { name: "Diagram" }).click();
+  assert.match(await page.innerText("#diagram"), /once that has no errors/);
+});
+
+test("the verdicts say what is left out", async () => {
+  const allowed = '#[allow(every_outcome_reached, reason = "not yet")] wait: Shut when self.n > 0; }';
+  await open(linkTo(DOOR.replace("{", "{ n: u8 = 0;").replace("}", allowed)));
+  assert.match(await page.innerText("#results"), /1 left out.*Left out: every_outcome_reached .*not yet/s);
 });
 
 test("a text that is too long for a link says so", async () => {
@@ -287,7 +369,7 @@ test("markup in a declaration stays text", async () => {
     assert.equal(await status(page), expected);
     assert((await page.innerText("#verdicts")).includes(markup));
     assert.equal(await page.locator("marquee").count(), 0);
-    await page.locator("#diagram img").evaluate((image: HTMLImageElement) => image.decode());
+    assert.match((await page.textContent("#diagrams")) ?? "", /marquee/);
   }
 });
 
@@ -330,6 +412,20 @@ test("each page of the manual has a search that works", async () => {
 
   await page.goto(`${ORIGIN}/docs/reference/exports.html?search=timer`);
   await page.locator("#mdbook-searchresults a").first().waitFor();
+});
+
+test("the search finds each guide by its title, and each guide leads to a whole declaration", async () => {
+  for (const file of readdirSync(`${SITE}/docs/guide`).filter((name) => name.endsWith(".html"))) {
+    await page.goto(`${ORIGIN}/docs/guide/${file}`);
+    const title = await page.innerText("main h1");
+    const declarations = await page.locator("main code.language-selvedge:not(.fragment), main a[href$='.life.html']").count();
+    // That guide checks a file against the declaration of the one before it.
+    assert(declarations > 0 || file === "history.html", `${file} has no declaration to open`);
+
+    await page.goto(`${ORIGIN}/index.html?search=${encodeURIComponent(title.toLowerCase())}`);
+    const first = await page.locator("#mdbook-searchresults a").first().getAttribute("href");
+    assert.match(first ?? "", new RegExp(`guide/${file}`), title);
+  }
 });
 
 test("each whole example of the book opens, and has errors only if the book says so", async () => {

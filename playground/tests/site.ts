@@ -1,4 +1,4 @@
-// The built site in headless Chromium, from a plain file server on loopback.
+// The built site in a headless browser, from a plain file server on loopback.
 
 import { execSync } from "node:child_process";
 import { once } from "node:events";
@@ -7,7 +7,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { type BrowserContextOptions, chromium, type Page } from "playwright-core";
+import { type BrowserContextOptions, chromium, firefox, type Page } from "playwright-core";
 
 export const SITE = process.env.SITE ?? "target/dist/site";
 const TYPES: Record<string, string> = {
@@ -18,13 +18,13 @@ const TYPES: Record<string, string> = {
 };
 
 /** For a path, a function that changes its file, or throws to make it missing. */
-export const faults = new Map<string, (content: Buffer) => Buffer | string>();
+export const faults = new Map<string, (content: Buffer) => Buffer | string | Promise<Buffer>>();
 
 const server = createServer(async (request, response) => {
   const path = new URL(request.url ?? "", "http://localhost").pathname;
   try {
     const file = await readFile(join(SITE, path));
-    const content = faults.get(path)?.(file) ?? file;
+    const content = (await faults.get(path)?.(file)) ?? file;
     response.writeHead(200, { "content-type": TYPES[extname(path)] ?? "application/octet-stream" }).end(content);
   } catch {
     response.writeHead(404).end();
@@ -34,7 +34,12 @@ await once(server.listen(0, "127.0.0.1"), "listening");
 export const ORIGIN = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 export const PLAYGROUND = `${ORIGIN}/playground/index.html`;
 
-const browser = await chromium.launch({ executablePath: execSync("command -v chromium", { encoding: "utf8" }).trim() });
+export const BROWSER = process.env.BROWSER_UNDER_TEST ?? "chromium";
+const executablePath = execSync(`command -v ${BROWSER}`, { encoding: "utf8" }).trim();
+// This channel speaks WebDriver BiDi, which needs no patched Firefox.
+const browser = await (BROWSER === "chromium"
+  ? chromium.launch({ executablePath })
+  : firefox.launch({ executablePath, channel: "moz-firefox" }));
 
 export async function closeSite(): Promise<void> {
   await browser.close();

@@ -5,9 +5,13 @@
 
 use selvedge_spec::interpret::{Row, Value, World};
 
-/// Returns the largest resident size of this process so far, in bytes; 0 where `/proc` does not exist.
+/// Returns the largest resident size of this process so far, in bytes; 0 where it is unknown.
 #[must_use]
 pub fn peak_bytes() -> u64 {
+    // The memory of WebAssembly never shrinks.
+    #[cfg(target_arch = "wasm32")]
+    return core::arch::wasm32::memory_size::<0>() as u64 * (64 << 10);
+    #[cfg(not(target_arch = "wasm32"))]
     status("VmHWM:")
 }
 
@@ -24,6 +28,11 @@ const RESERVED_BYTES: u64 = 320 << 20;
 /// exists.
 #[must_use]
 pub fn addressable_bytes() -> Option<u64> {
+    // It can address 4 GiB, of which some are taken.
+    if cfg!(target_arch = "wasm32") {
+        return Some(3 << 30);
+    }
+
     let limits = std::fs::read_to_string("/proc/self/limits").ok()?;
     let line = limits.lines().find_map(|line| line.strip_prefix("Max address space"))?;
     let limit: u64 = line.split_whitespace().next()?.parse().ok()?;

@@ -15,7 +15,11 @@ pub struct Watch {
     depth: AtomicU32,
     /// 0 if the total is unknown.
     total: AtomicU64,
+    reporter: Option<fn(Progress)>,
 }
+
+/// The number of expanded worlds between two calls of a reporter.
+const REPORT_INTERVAL: u64 = 1_024;
 
 /// The phase of a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -74,6 +78,12 @@ impl Watch {
         Self { interrupted, ..Self::default() }
     }
 
+    /// Creates a watch that calls a function now and then, for an observer that has no thread of its own.
+    #[must_use]
+    pub fn reporting_to(reporter: fn(Progress)) -> Self {
+        Self { reporter: Some(reporter), ..Self::default() }
+    }
+
     /// Ends the search early. It then reports the results so far.
     pub fn interrupt(&self) {
         self.interrupted.store(true, Ordering::Relaxed);
@@ -120,7 +130,12 @@ impl Watch {
 
     /// Counts worlds expanded.
     pub(crate) fn expanded(&self, worlds: u64) {
-        self.expanded.fetch_add(worlds, Ordering::Release);
+        let before = self.expanded.fetch_add(worlds, Ordering::Release);
+        if let Some(report) = self.reporter
+            && before % REPORT_INTERVAL + worlds >= REPORT_INTERVAL
+        {
+            report(self.progress());
+        }
     }
 }
 

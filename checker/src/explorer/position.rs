@@ -85,7 +85,8 @@ impl WebSession {
 
         let position = PathPosition { path, first, previews, steps, shown: Vec::new(), offered: Vec::new() };
         let mut offered = self.next_steps(&position, now);
-        let wording = Wording::of(self.system(), position.steps.iter().chain(offered.iter().map(|offer| &offer.report)));
+        let wording =
+            Wording::of(self.system(), position.steps.iter().chain(offered.iter().map(|offer| &offer.report)));
         for offer in &mut offered {
             offer.report = wording.for_page(&offer.report);
         }

@@ -13,14 +13,16 @@
 use super::runner::MutantRunner;
 use super::subject::MutatedSystem;
 use super::{Mutant, MutantResult};
-use selvedge_engine::__private::unbounded::{ChangedCommands, KnownSteps, RunEffort, Violation, seek_violation, seek_violations_together};
+use selvedge_engine::__private::unbounded::{
+    ChangedCommands, KnownSteps, RunEffort, Violation, seek_violation, seek_violations_together,
+};
 use selvedge_engine::declaration::CommandError;
 
 /// The name of the bound in a result that comes from random runs.
 pub(super) const NO_BOUND: &str = "none";
 
 impl MutantRunner<'_> {
-    /// Executes a mutant in random runs, and tries to prove it equivalent if they show no difference.
+    /// Executes a mutant in random runs, unless a known step kills it or it is proved equivalent.
     pub(super) fn check_in_own_runs(&self, mutant: &Mutant, known: &KnownSteps) -> Result<MutantResult, CommandError> {
         let subject = self.subject_for_runs(Some(mutant));
         let at_first_difference = known.violations(self.declaration, &self.options(), &subject.for_runs())?;
@@ -28,9 +30,10 @@ impl MutantRunner<'_> {
             return Ok(killed);
         }
 
-        let result = self.check_in_runs(Some(mutant))?;
-        let is_equivalent = matches!(result, MutantResult::Unnoticed { .. }) && self.is_proved_equivalent(mutant);
-        Ok(if is_equivalent { MutantResult::Equivalent(Vec::new()) } else { result })
+        if at_first_difference.is_empty() && self.is_proved_equivalent(mutant) {
+            return Ok(MutantResult::Equivalent(Vec::new()));
+        }
+        self.check_in_runs(Some(mutant))
     }
 
     /// Executes a mutant, or the unchanged system, in random runs.
@@ -41,7 +44,9 @@ impl MutantRunner<'_> {
 
         let is_sought = |rule: &str| !self.without.contains(rule);
         let violations = seek_violation(self.declaration, &self.options(), &subject.for_runs(), &is_sought, effort)?;
-        Ok(self.killed_or_survived(&violations, NO_BOUND).unwrap_or(MutantResult::Unnoticed { bound: NO_BOUND.to_owned() }))
+        Ok(self
+            .killed_or_survived(&violations, NO_BOUND)
+            .unwrap_or(MutantResult::Unnoticed { bound: NO_BOUND.to_owned() }))
     }
 
     /// Gives many further runs to the mutants that no rule has killed, and updates their `results`, which are in the

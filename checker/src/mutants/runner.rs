@@ -115,7 +115,9 @@ impl MutantRunner<'_> {
         let within_each = bounds.for_mutant(mutant);
         for within in &within_each {
             let options = Options { engine, ..check_options(within, self.watch) };
-            if let Some(result) = self.killed_or_survived(&violations(&self.search(within, mutant, &options)?), &within.name) {
+            if let Some(result) =
+                self.killed_or_survived(&violations(&self.search(within, mutant, &options)?), &within.name)
+            {
                 return Ok(result);
             }
         }

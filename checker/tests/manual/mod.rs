@@ -95,6 +95,7 @@ fn examples(page: &Page) -> Vec<String> {
         }
     }
     renewed.push_str(&page.text[copied..]);
+    failures.extend(folder.compare_whole_file(page).err());
     if selvedge_tests::is_blessing() && renewed != page.text {
         page.write(&renewed);
         return Vec::new();

@@ -3,6 +3,7 @@
 
 use crate::commands::support::SELVEDGE;
 use crate::manual::block::Block;
+use crate::manual::page::Page;
 use crate::manual::{commands, page};
 use selvedge_spec::{examine, source};
 use selvedge_tests::Scratch;
@@ -53,6 +54,28 @@ impl Folder {
             written.map_err(|error| format!("{}: {error}", path.display()))?;
         }
         Ok(block.text.to_owned())
+    }
+
+    /// Compares the `.life` file of a page's own name, if the page links to one, with the file that its last diff edits.
+    pub(crate) fn compare_whole_file(&self, page: &Page) -> Result<(), String> {
+        let whole = page::root().join(&page.name).with_extension("life");
+        let link = format!("]({})", whole.file_name().unwrap_or_default().display());
+        if !page.text.contains(&link) {
+            return Ok(());
+        }
+
+        let blocks = page.blocks();
+        let last_diff = blocks.iter().rfind(|block| block.language == "diff");
+        let file = last_diff.and_then(|block| block.value("file")).ok_or(format!("{} has no diff", page.name))?;
+        let edited = self.root.read(file);
+        if selvedge_tests::is_blessing() {
+            return fs::write(whole, edited).map_err(|error| error.to_string());
+        }
+        if fs::read_to_string(&whole).is_ok_and(|text| text == edited) {
+            Ok(())
+        } else {
+            Err(format!("{} differs from the result of its page: run with SELVEDGE_BLESS=1", whole.display()))
+        }
     }
 
     /// Runs each line that starts with `$ ` and inserts its output after it. `exit=N` allows commands to exit with N.

@@ -19,6 +19,14 @@ fn the_exit_code_depends_on_survivors() {
 }
 
 #[test]
+fn a_timeout_leaves_the_rest_undecided() {
+    let ran = mutants(&["loom_agent", "--unbounded", "--timeout", "0"]);
+    assert_eq!(ran.exit, 4, "{}", ran.err);
+    assert!(ran.out.contains("undecided") && ran.out.contains("0 survived; interrupted"), "{}", ran.out);
+    assert_eq!(mutants(&[DOOR, "--bound", "one", "--timeout", "100000"]).exit, 0);
+}
+
+#[test]
 fn a_rule_that_is_not_there_is_not_disregarded() {
     let ran = mutants(&[DOOR, "--without", "error_as_declared"]);
     assert_eq!(ran.exit, 2);

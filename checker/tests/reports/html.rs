@@ -122,6 +122,19 @@ fn every_cell_states_its_coverage_in_words() {
 }
 
 #[test]
+fn the_total_of_cells_agrees_with_the_table() {
+    for report in examples::all().into_iter().filter(|report| report.steps > 0) {
+        let count = |status| report.cells.iter().filter(|cell| cell.seen == status).count();
+        let cells = &report.coverage.cells;
+        assert_eq!(count(CellStatus::Reached), cells.reached, "{}", report.system);
+        assert_eq!(count(CellStatus::NeverReached), cells.declared - cells.reached, "{}", report.system);
+    }
+    let page =
+        crate::commands::support::run(&["check", "examples/time/hold.life", "--bound", "small", "--format", "html"]);
+    assert!(page.out.contains("not required") && !page.out.contains("<td class=\"c-never\""), "{}", page.err);
+}
+
+#[test]
 fn decisions_say_where_each_outcome_answers() {
     let page = page(examples::loom_agent());
     let document = parsed(&page);

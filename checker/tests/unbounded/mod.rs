@@ -7,6 +7,7 @@ mod inference;
 mod kept;
 mod laws;
 mod pairs;
+mod passive;
 mod postponed;
 mod preconditions;
 mod random;

@@ -45,6 +45,7 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context, seal: Opti
     let name_of_self = rules::name_of_self(cursor.rest());
     let bytes = wording::byte_literals(cursor.rest());
     let Parts { items, members, lets, transitions, checks, mut seal } = Parts::split(cursor, seal);
+    let before_items = parser.problems();
     outside::all_items(cursor, items, context);
 
     let before = parser.problems();
@@ -61,7 +62,8 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context, seal: Opti
     refuse_dropped_inputs(&transitions, &entity, parser);
     refuse_unwritten_fields(&transitions, context, parser);
     parser.declare_integers(context);
-    entity.whole = parser.problems() == before;
+    // An item without its semicolon may have swallowed the states.
+    entity.whole = parser.problems() == if entity.states.is_empty() { before_items } else { before };
 
     let failures = failures::replace_by_events(&mut transitions, context);
     let declares_key = entity.key.is_some();

@@ -11,6 +11,7 @@ use selvedge_spec::print::Printer;
 use selvedge_spec::storage::{
     self, MOST_NAME_BYTES, StoredColumn, StoredType, column_name, record_fields, stored_type,
 };
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 /// The columns that `PostgreSQL` adds to every table.
@@ -23,6 +24,8 @@ pub(crate) struct Table<'a> {
     pub(crate) name: String,
     /// The storage of the key, the state and the fields.
     pub(crate) columns: Vec<StoredColumn>,
+    /// The result of the method of this name.
+    pub(crate) legal: OnceCell<Condition>,
 }
 
 pub(crate) struct Requirement {
@@ -40,7 +43,14 @@ pub(crate) fn tables(system: &System) -> Result<Vec<Table<'_>>, Unexportable> {
     let mut tables = Vec::new();
     for (index, entity) in system.entities.iter().enumerate() {
         let columns = storage::columns(system, entity);
-        let table = Table { system, id: EntityId(index), entity, name: storage::table_name(entity), columns };
+        let table = Table {
+            system,
+            id: EntityId(index),
+            entity,
+            name: storage::table_name(entity),
+            columns,
+            legal: OnceCell::new(),
+        };
         claim(&mut names, &table.name, entity.name.to_string(), "rename the entity")?;
         let remedy = "choose another with `as \"name\"`";
         let mut columns = TAKEN_COLUMNS.map(String::from).into();
@@ -146,8 +156,8 @@ impl<'a> Table<'a> {
         columns.collect()
     }
 
-    pub(crate) fn legal(&self) -> Condition {
-        Condition::all(self.requirements().into_iter().map(|it| it.condition))
+    pub(crate) fn legal(&self) -> &Condition {
+        self.legal.get_or_init(|| Condition::all(self.requirements().into_iter().map(|it| it.condition)))
     }
 
     /// One requirement for the list of states, each column, each state, and each rule about one row.

@@ -37,7 +37,7 @@ impl PlaceUsage<'_> {
     }
 
     fn fact(&mut self, place: PlaceId, fact: &Fact) {
-        self.has_presence_fact[place] |= self.places.all[place].optional && fact.presence != Presence::Either;
+        self.tests_presence[place] |= self.places.all[place].optional && fact.presence != Presence::Either;
         if let Known::Record(fields) = &fact.value {
             for (index, field) in fields.iter().enumerate() {
                 self.fact(self.places.record_field(place, index), field);
@@ -78,7 +78,7 @@ impl PlaceUsage<'_> {
     fn compare_writes(&mut self, entity: EntityId, outcome: &Outcome) {
         let places = self.places;
         outcome.sets.iter().for_each(|set| self.mark(places.field(entity, set.field), ValueUse::Equated));
-        outcome.clears.iter().for_each(|field| self.tests_presence[places.field(entity, *field)] = true);
+        outcome.clears.iter().for_each(|field| self.test_presence(places.field(entity, *field)));
     }
 }
 

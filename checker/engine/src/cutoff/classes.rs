@@ -20,6 +20,8 @@ pub(super) struct ValueClasses<'a> {
     pub(super) index: PerPlace<usize>,
     pub(super) all: Vec<ValueClass>,
     pub(super) projections: Projections,
+    /// As in the plan.
+    pub(super) tests_code: bool,
 }
 
 impl<'a> ValueClasses<'a> {
@@ -52,9 +54,10 @@ impl<'a> ValueClasses<'a> {
             }
         }
 
-        let all: Vec<_> = members_by_class.into_iter().map(|members| ValueClass::new(places, members, &usage, plan)).collect();
-        let projections = Projections::new(places, &all, &index, plan.tests_code);
-        Self { places, index, all, projections }
+        let all: Vec<_> =
+            members_by_class.into_iter().map(|members| ValueClass::new(places, members, &usage, plan)).collect();
+        let projections = Projections::new(&usage, &all, &index, plan.tests_code);
+        Self { places, index, all, projections, tests_code: plan.tests_code }
     }
 
     /// Returns the class of a place.

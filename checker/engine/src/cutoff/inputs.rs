@@ -49,8 +49,10 @@ impl ValueClasses<'_> {
             }
         }
 
-        let twins: Vec<_> = inputs.iter().filter_map(|input| self.without_unread(places, input)).collect();
-        inputs.extend(twins);
+        if self.tests_code {
+            let twins: Vec<_> = inputs.iter().filter_map(|input| self.without_unread(places, input)).collect();
+            inputs.extend(twins);
+        }
         Some(inputs)
     }
 

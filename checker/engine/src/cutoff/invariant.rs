@@ -88,7 +88,12 @@ struct SymbolicTerm<'a> {
 /// ```text
 /// (< 0 price 100) (< 0 limit 100) (> limit price)
 /// ```
-fn arrangement_terms(script: &mut SmtScript<'_>, classes: &ValueClasses<'_>, row: &FlatRow, is_shown: &dyn Fn(PlaceId) -> bool) -> Vec<String> {
+fn arrangement_terms(
+    script: &mut SmtScript<'_>,
+    classes: &ValueClasses<'_>,
+    row: &FlatRow,
+    is_shown: &dyn Fn(PlaceId) -> bool,
+) -> Vec<String> {
     let entity = row.entity;
     let mut parts = vec![format!("(= {} {})", parameter(script, entity, RowFunction::State), row.state.0)];
     let mut earlier: Vec<SymbolicTerm<'_>> = Vec::new();

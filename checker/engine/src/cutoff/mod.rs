@@ -48,7 +48,7 @@
 //! | `lists` | find the rules that no search can decide, because they depend on a list |
 //! | `usage`, `builtin_usage`, `classes` | find the distinctions that the declaration makes between the values at its places |
 //! | `value_class`, `supply`, `gaps`, `inputs` | choose the values that stand for all others |
-//! | `projections` | treat the fields that nothing observes one at a time |
+//! | `projections` | treat the fields that no command observes a few at a time |
 //! | `row_support`, `condition_support`, `references` | find the rows on which a condition or a row depends |
 //! | `rows`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `basis`, `step_limits` | explore one representative of each arrangement |
@@ -134,9 +134,11 @@ impl Arrangements {
     }
 }
 
-/// Searches for the undecided declared rules alone, which needs far fewer steps than the built-in ones do.
-pub(crate) fn search_declared_rules(evidence: &mut Evidence<'_>) {
-    let plans = plan::plans(evidence, SearchedRules::Declared);
-    let records: Vec<_> = plans.into_iter().map(|plan| Searcher::new(evidence).carry_out(plan)).collect();
+/// Searches a mutant for its declared rules alone, which needs far fewer steps than the built-in ones do.
+pub(crate) fn search_mutant(evidence: &mut Evidence<'_>) {
+    let mut records = Vec::new();
+    for plan in plan::plans(evidence, SearchedRules::Declared) {
+        records.push(Searcher::new(evidence).carry_out(SearchPlan { skips_failed_steps: true, ..plan }));
+    }
     publish(&records, evidence);
 }

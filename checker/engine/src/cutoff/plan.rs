@@ -51,6 +51,8 @@ pub(super) struct SearchPlan {
     pub(super) builtin: bool,
     /// True if it executes a system under check that is not the interpreter.
     pub(super) tests_code: bool,
+    /// True if the search goes on after a step that fails, as many of a mutant do.
+    pub(super) skips_failed_steps: bool,
     /// The indices of the declared rules.
     pub(super) rules: Vec<usize>,
     /// The maximum number of rows of each entity.

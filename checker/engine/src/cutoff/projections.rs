@@ -1,21 +1,22 @@
-//! Keeps the fields that nothing observes from multiplying the arrangements.
+//! Keeps the fields that no command observes from multiplying the arrangements.
 //!
-//! A form has 50 optional fields that no guard and no rule reads. The built-in rule `facts_hold` still tests each of
-//! them, such as that it is absent in the first state. Their combinations would be 2^50 arrangements.
+//! A form has 50 optional fields that no guard reads. Some rules read one or two of them, and the built-in rule
+//! `facts_hold` tests each, such as that it is absent in the first state. Their combinations would be 2^50 arrangements.
 //!
-//! The *core* of an arrangement has the states, the keys, and all that the declaration observes. Any other class is
-//! *passive*: it is only copied. A *projection* is the core with one passive class. Three facts make it enough to
-//! continue from an arrangement only if one of its projections is new:
+//! The *core* of an arrangement has the states, the keys, and all that commands and views observe. Any other class is
+//! *passive*: commands only copy it. A *projection* is the core with the passive classes that one rule or one fact reads.
+//! Three things make it enough to continue from an arrangement only if one of its projections is new:
 //!
 //! 1. The core of a world and of an input decides the outcome, and the next core.
 //! 2. A projection of them decides the same projection of the next world, because values never leave their class.
-//! 3. Each rule is broken in some projection if it is broken at all: a fact is about one field.
+//! 3. One projection decides the value of each rule and of each fact.
 //!
 //! So by induction on its path, each projection of a reachable world is reached, and after as few steps.
 //!
 //! The first two are known only of the interpreter. In a test of generated code, all classes that are read form the core.
 
 use super::arrangement::FlatRow;
+use super::usage::PlaceUsage;
 use super::value_class::ValueClass;
 use crate::support::fast_map::{Map, Set};
 use selvedge_spec::places::{FlatValues, PerPlace, PlaceId, ValuePlaces};
@@ -33,11 +34,13 @@ pub(super) struct Projections {
 impl Projections {
     /// Divides the `classes`. `index` has the position among them of the class of each place.
     pub(super) fn new(
-        places: &ValuePlaces<'_>,
+        usage: &PlaceUsage<'_>,
         classes: &[ValueClass],
         index: &PerPlace<usize>,
         tests_code: bool,
     ) -> Self {
+        let places = usage.places;
+        let classes_of = |observed: &[PlaceId]| observed.iter().map(|place| index[*place]).collect::<Vec<_>>();
         // A field has a value only if its record has, so a class takes those of its records with it.
         let with_records = |mut pending: Vec<usize>| {
             let mut found = BTreeSet::new();
@@ -51,16 +54,18 @@ impl Projections {
         };
 
         let read = || (0..classes.len()).filter(|class| !classes[*class].is_unread);
-        let core = with_records(read().filter(|class| tests_code || classes[*class].is_observed).collect());
-        let projection = |passive: usize| {
-            let own = with_records(vec![passive]);
+        // A value that does not fit into a member keeps a command from being sent, or from storing it.
+        let whole = read().filter(|class| tests_code || classes[*class].has_narrower_member(places));
+        let core = with_records(whole.chain(classes_of(&usage.observed)).collect());
+
+        let of_rules = usage.observed_by_rules.iter().map(|observed| classes_of(observed));
+        let mut all = BTreeSet::new();
+        for own in of_rules.chain(read().map(|class| vec![class])).map(with_records) {
             let members: BTreeSet<_> = own.difference(&core).flat_map(|class| &classes[*class].members).collect();
-            members.into_iter().copied().collect()
-        };
-        Self {
-            is_core: index.with_each(|place| core.contains(&index[place])),
-            all: read().filter(|class| !core.contains(class)).map(projection).collect(),
+            all.insert(members.into_iter().copied().collect::<Projection>());
         }
+        all.remove(&Projection::new());
+        Self { is_core: index.with_each(|place| core.contains(&index[place])), all: all.into_iter().collect() }
     }
 
     pub(super) fn is_core(&self, place: PlaceId) -> bool {

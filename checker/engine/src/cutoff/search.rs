@@ -314,6 +314,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
                     results.push(StepResult::NewWorld { command: index, world: after.number });
                 }
                 Some(_known) => {}
+                None if self.plan.skips_failed_steps => {}
                 None => results.push(StepResult::Failed),
             }
 

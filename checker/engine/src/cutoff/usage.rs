@@ -38,10 +38,12 @@ pub(super) struct PlaceUsage<'a> {
     pub(super) uses: PerPlace<ValueUse>,
     /// The constants that are recorded at each place. A class has those of all its places.
     pub(super) constants: PerPlace<Vec<Value>>,
-    /// For each place, true if anything but a fact depends on its presence.
+    /// For each place, true if anything depends on its presence.
     pub(super) tests_presence: PerPlace<bool>,
-    /// For each place, true if the search tests a fact about its presence.
-    pub(super) has_presence_fact: PerPlace<bool>,
+    /// The places on whose values or presence a command, a view or a built-in rule depends. The facts do not count.
+    pub(super) observed: Vec<PlaceId>,
+    /// The same for each declared rule.
+    pub(super) observed_by_rules: Vec<Vec<PlaceId>>,
 }
 
 /// The places and constants that meet in one comparison or assignment.
@@ -61,16 +63,21 @@ impl<'a> PlaceUsage<'a> {
             uses: places.all.with_each(|_| ValueUse::Copied),
             constants: places.all.with_each(|_| Vec::new()),
             tests_presence: places.all.with_each(|_| false),
-            has_presence_fact: places.all.with_each(|_| false),
+            observed: Vec::new(),
+            observed_by_rules: Vec::new(),
         };
+
+        // These searches decide no liveness rule.
+        for rule in rules.iter().filter(|rule| !matches!(rule.body, RuleBody::Run(_))) {
+            FlowWalk(&mut usage).rule(rule);
+            usage.observed_by_rules.push(std::mem::take(&mut usage.observed));
+        }
 
         let mut walk = FlowWalk(&mut usage);
         (0..system.commands.len()).for_each(|index| walk.command(system, CommandId(index)));
         for view in &system.views {
             view.filter.iter().for_each(|filter| walk.condition(filter, &FlowScope::new(Some(view.entity), None)));
         }
-        // These searches decide no liveness rule.
-        rules.iter().filter(|rule| !matches!(rule.body, RuleBody::Run(_))).for_each(|rule| walk.rule(rule));
 
         for entity in (0..system.entities.len()).map(EntityId) {
             // Finding a row compares keys, although no guard says so.
@@ -95,7 +102,16 @@ impl<'a> PlaceUsage<'a> {
     pub(super) fn mark(&mut self, place: PlaceId, usage: ValueUse) {
         for place in self.places.with_fields(place).iter() {
             self.uses[place] = self.uses[place].max(usage);
+            if usage != ValueUse::Copied {
+                self.observed.push(place);
+            }
         }
+    }
+
+    /// Records that something depends on whether a place has a value.
+    pub(super) fn test_presence(&mut self, place: PlaceId) {
+        self.tests_presence[place] = true;
+        self.observed.push(place);
     }
 
     /// Puts a place and everything that some operands read into one class.
@@ -167,10 +183,10 @@ impl FlowVisitor for PlaceUsage<'_> {
                 self.relate(None, &sides, if is_equality { ValueUse::Equated } else { ValueUse::Ordered }, scope);
             }
             Flow::Truth(place) => place.id(places).into_iter().for_each(|place| self.mark(place, ValueUse::Exact)),
-            Flow::Presence(place) => place.id(places).into_iter().for_each(|place| self.tests_presence[place] = true),
+            Flow::Presence(place) => place.id(places).into_iter().for_each(|place| self.test_presence(place)),
             Flow::KeyField(field) => {
-                if let Some(field) = field.id(places) {
-                    self.tests_presence[field] |= places.all[field].optional;
+                if let Some(field) = field.id(places).filter(|field| places.all[*field].optional) {
+                    self.test_presence(field);
                 }
             }
             Flow::Elements { .. } => unreachable!("{NOT_SEARCHED}"),

@@ -20,8 +20,6 @@ pub(super) struct ValueClass {
     /// The constants, sorted.
     pub(super) constants: Vec<Value>,
     pub(super) supply: ValueSupply,
-    /// True if a guard, a view or a rule depends on the values or on their presence. The facts do not count.
-    pub(super) is_observed: bool,
     /// True if the values are only copied, and nothing even tests whether they are present.
     pub(super) is_unread: bool,
     /// The maximum number of places that one command has in this class.
@@ -44,7 +42,6 @@ impl ValueClass {
             range: first.range,
             constants: Vec::new(),
             supply: ValueSupply::Implicit,
-            is_observed: false,
             is_unread: false,
             inputs_per_command: 0,
         };
@@ -58,12 +55,10 @@ impl ValueClass {
 
         class.add_ends_of_narrower_ranges(places);
         class.constants.retain(|constant| is_within(constant, class.range));
-        let is_presence_tested = class.members.iter().any(|member| usage.tests_presence[*member]);
-        class.is_observed = class.usage != ValueUse::Copied || is_presence_tested;
         class.usage = class.settle_usage(places, plan.builtin);
 
-        let has_fact = class.members.iter().any(|member| usage.has_presence_fact[*member]);
-        class.is_unread = class.usage == ValueUse::Copied && !class.is_observed && !has_fact;
+        let is_presence_tested = class.members.iter().any(|member| usage.tests_presence[*member]);
+        class.is_unread = class.usage == ValueUse::Copied && !is_presence_tested;
         class.choose_values(places, plan);
         class
     }
@@ -76,6 +71,11 @@ impl ValueClass {
     /// Returns true for computed integers whose range is wider than [`PROOF_RANGE`], as that of a counter mostly is.
     pub(super) fn counts_far(&self) -> bool {
         self.usage == ValueUse::Exact && self.sort == ValueSort::Int && self.range.1 - self.range.0 > PROOF_RANGE
+    }
+
+    /// Returns true if some member cannot hold all values of the class.
+    pub(super) fn has_narrower_member(&self, places: &ValuePlaces<'_>) -> bool {
+        self.members.iter().any(|member| places.all[*member].range != self.range)
     }
 
     /// Counts the members among these places.

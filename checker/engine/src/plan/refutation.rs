@@ -4,7 +4,7 @@
 //! real, but finding none proves nothing: proofs rest on the static analysis, which a mutant has not passed.
 
 use crate::bounded::{ledger_of, search_bound};
-use crate::cutoff::search_declared_rules;
+use crate::cutoff::search_mutant;
 use crate::declaration::{CommandError, Declaration};
 use crate::derived_bounds::{MAX_SMALL_ROWS, small_bound};
 use crate::evidence::{Evidence, Purpose, interpreter, with_evidence};
@@ -72,7 +72,8 @@ impl RefutationPlan {
     /// If a bound that is not ignored is unknown, or the declaration is too large.
     pub fn new(declaration: &Declaration, options: Options) -> Result<Self, CommandError> {
         let system = &declaration.lowered;
-        let mut plan = Self { options, chosen: None, others: Vec::new(), derived: Vec::new(), has_runs: true, arrangements: None };
+        let mut plan =
+            Self { options, chosen: None, others: Vec::new(), derived: Vec::new(), has_runs: true, arrangements: None };
 
         // Zones and the rows of messages rest on the static analysis too.
         if plan.options.unbounded.enabled || system.uses_time() || system.command_with_sender().is_some() {
@@ -92,7 +93,8 @@ impl RefutationPlan {
             plan.derived.extend(bounds.map(|derived| derived.bound().clone()));
         })?;
 
-        let rules: Vec<_> = system.rules.iter().filter(|rule| needs_no_bound(rule)).map(|rule| rule.name.text.clone()).collect();
+        let rules: Vec<_> =
+            system.rules.iter().filter(|rule| needs_no_bound(rule)).map(|rule| rule.name.text.clone()).collect();
         let arranged = plan.arrange(declaration, &rules, MAX_ARRANGEMENTS)?;
         if !rules.is_empty() && arranged.is_decided && arranged.steps <= MAX_ARRANGEMENT_STEPS {
             plan.arrangements = Some(ARRANGEMENT_GROWTH * arranged.count);
@@ -179,7 +181,7 @@ impl RefutationPlan {
         let is_sought = |name: &str| rules.iter().any(|rule| rule == name);
         let purpose = Purpose::Violation { selected: &is_sought, sought: &is_sought };
         with_evidence(declaration, &options, &interpreter, purpose, |evidence| {
-            search_declared_rules(evidence);
+            search_mutant(evidence);
             let attempt = evidence.ledger.attempt();
             Arranged {
                 broken: broken_among(evidence, rules),

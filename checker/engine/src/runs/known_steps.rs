@@ -97,12 +97,14 @@ impl KnownStep {
 impl RandomRuns<'_, '_> {
     /// Returns the last step of a short run to each cell. Of too many cells, those that change nothing are left out.
     fn last_steps(&self) -> Vec<KnownStep> {
-        let mut steps: Vec<_> = self.corpus.runs_to_new_cells.iter().filter_map(|run| KnownStep::of(self, run)).collect();
+        let mut steps: Vec<_> =
+            self.corpus.runs_to_new_cells.iter().filter_map(|run| KnownStep::of(self, run)).collect();
         steps.sort_by_key(|step| !step.has_effect);
         steps.truncate(MAX_STEPS);
 
         let in_time = steps.into_iter().take_while(|_| self.evidence.stop().is_none());
-        let mut short: Vec<_> = in_time.filter_map(|step| KnownStep::of(self, &self.shortened_to_cell(step.run))).collect();
+        let mut short: Vec<_> =
+            in_time.filter_map(|step| KnownStep::of(self, &self.shortened_to_cell(step.run))).collect();
         short.sort_by_key(|step| step.run.steps.len());
         short
     }

@@ -57,8 +57,11 @@ fn step(out: &mut String, number: usize, step: &StepReport) {
     }
     let changes = step.all_changes();
     if !changes.is_empty() {
-        let mut table =
-            HtmlTable::new("changes stacked", &format!("Fields changed by step {number}"), ["Field", "Before", "After"]);
+        let mut table = HtmlTable::new(
+            "changes stacked",
+            &format!("Fields changed by step {number}"),
+            ["Field", "Before", "After"],
+        );
         for change in &changes {
             let cells = [value_html(change.before.as_deref()), value_html(change.after.as_deref())];
             table.row(&code(&change.field), cells.map(plain));

@@ -103,7 +103,14 @@ impl StepFlow {
             _ => Vec::new(),
         };
         let invocation = Invocation { command: id, input: declared.clone(), outcome: step.map(|step| step.outcome) };
-        Self { sender, row, call: super::path::command_text(system, id, declared), invocation: Some(invocation), transition: None, sent }
+        Self {
+            sender,
+            row,
+            call: super::path::command_text(system, id, declared),
+            invocation: Some(invocation),
+            transition: None,
+            sent,
+        }
     }
 }
 

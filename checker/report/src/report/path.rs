@@ -85,7 +85,12 @@ impl StepReport {
             let name = format!("{}[{}]", changed.entity, changed.row);
             if changed.from != changed.to {
                 let state = |state: &String| Some(state.clone()).filter(|state| state != ABSENT);
-                all.push(Change { field: name.clone(), before: state(&changed.from), after: state(&changed.to), lengths: None });
+                all.push(Change {
+                    field: name.clone(),
+                    before: state(&changed.from),
+                    after: state(&changed.to),
+                    lengths: None,
+                });
             }
             for change in &changed.changes {
                 all.push(Change { field: format!("{name}.{}", change.field), ..change.clone() });

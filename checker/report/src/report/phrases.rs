@@ -107,7 +107,8 @@ pub fn reason(report: &Report, rule: &RuleReport) -> String {
 }
 
 /// The world in which a path starts, in a sentence; empty if it has no rows.
-pub(super) fn describe_start(start: &[FirstRowReport]) -> String {
+#[must_use]
+pub fn describe_start(start: &[FirstRowReport]) -> String {
     if start.is_empty() { String::new() } else { format!("The initial world has {}.", first_rows_text(start)) }
 }
 

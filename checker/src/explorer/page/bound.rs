@@ -14,11 +14,14 @@ pub(super) fn contents(session: &WebSession) -> Html {
     let Ok((_, bound)) = session.declaration.bound(Some(&session.bound)) else { return html };
 
     let entities = system.entities.iter().zip(&bound.keys);
-    let rows: Vec<_> = entities.map(|(entity, keys)| format!("{} of {}", plural(keys.len(), "row"), entity.name)).collect();
+    let rows: Vec<_> =
+        entities.map(|(entity, keys)| format!("{} of {}", plural(keys.len(), "row"), entity.name)).collect();
     html.raw("<details id=\"bound\"><summary><strong>Bound</strong> <span class=\"count\">up to ");
     html.text(&rows.join(", ")).raw(", with a few values of each input</span></summary>");
     if session.is_bound_derived {
-        html.raw("<p>The file declares no bound, so this one was derived. Declare one for more rows or other values.</p>");
+        html.raw(
+            "<p>The file declares no bound, so this one was derived. Declare one for more rows or other values.</p>",
+        );
     }
 
     html.raw("<ul class=\"inputs\">");

@@ -82,7 +82,9 @@ fn violation(session: &WebSession, rule: &RuleReport, finder: Finder) -> Html {
     line.raw("<p><strong class=\"bad\">✗ <code>").text(&rule.name).raw("</code> is violated").raw(place);
     line.raw("</strong> ").prose(&rule.says).raw(" ");
     match &rule.path {
-        Some(path) => line.add(&find::link(field, &rule.name, &format!("{invitation} ({})", plural(path.len(), "step")))),
+        Some(path) => {
+            line.add(&find::link(field, &rule.name, &format!("{invitation} ({})", plural(path.len(), "step"))))
+        }
         None => line.raw("No world and no step satisfies it."),
     };
     line.add(&claim(session, &rule.name)).raw("</p>");

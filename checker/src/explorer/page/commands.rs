@@ -64,7 +64,10 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     section.raw("<section id=\"commands\"><h2>Commands</h2>");
 
     if position.path.len() >= MAX_STEPS {
-        section.raw("<p class=\"faint\">The explorer ends a path after ").text(&plural(MAX_STEPS, "step")).raw(": go back.</p>");
+        section
+            .raw("<p class=\"faint\">The explorer ends a path after ")
+            .text(&plural(MAX_STEPS, "step"))
+            .raw(": go back.</p>");
     } else if position.offered.is_empty() {
         section.raw("<p class=\"faint\">No command can be executed here: go back.</p>");
     } else if position.offered.iter().any(|offer| offer.preview.action.way == Delivery::Start) {
@@ -125,9 +128,12 @@ impl OfferLists<'_> {
     /// Lists the commands of the timers that a wait makes due.
     fn timers_due_after(&self, wait: &OfferedStep) -> BTreeSet<String> {
         let due = |position: &PathPosition| -> BTreeSet<String> {
-            let of_timers = position.offered.iter().filter(|offer| matches!(offer.report.flow.sender, StepSender::Timer));
+            let of_timers =
+                position.offered.iter().filter(|offer| matches!(offer.report.flow.sender, StepSender::Timer));
             let acts = |offer: &&OfferedStep| match &offer.preview.answered {
-                Ok((Some(reply), _)) => self.session.system().command(reply.command).outcome(reply.outcome).changes_rows(),
+                Ok((Some(reply), _)) => {
+                    self.session.system().command(reply.command).outcome(reply.outcome).changes_rows()
+                }
                 Ok((None, _)) | Err(_) => false,
             };
             let on_time = of_timers.filter(|offer| offer.report.skew_ms.is_none());
@@ -237,7 +243,9 @@ impl OfferLists<'_> {
         };
 
         // The outcomes of a machine have no names in its text.
-        if self.session.system().is_machine() && let Some(change) = group.common_state_change() {
+        if self.session.system().is_machine()
+            && let Some(change) = group.common_state_change()
+        {
             return change;
         }
 

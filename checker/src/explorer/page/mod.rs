@@ -11,7 +11,9 @@ mod rows;
 mod rules;
 
 pub(super) use checks::{error_status, status};
-pub(super) use plain::{SearchTarget, counterexample, error, found, no_path, nowhere, reported, search_help, stale, wrong_condition};
+pub(super) use plain::{
+    SearchTarget, counterexample, error, found, no_path, nowhere, reported, search_help, stale, wrong_condition,
+};
 
 use super::html::Html;
 use super::position::{PathPosition, choices};

@@ -35,7 +35,9 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     let is_broken = builtin.iter().any(|(_, local)| matches!(local.status, RuleStatus::Broken(_)));
     section.raw(if is_broken { "<details open>" } else { "<details>" }).raw("<summary>Built-in rules: ");
     section.text(&count_statuses(builtin.iter().map(|(_, local)| &local.status))).raw("</summary>");
-    section.add(&list(session, &builtin)).raw("</details><p class=\"faint\">For rules about the whole state space, run ");
+    section
+        .add(&list(session, &builtin))
+        .raw("</details><p class=\"faint\">For rules about the whole state space, run ");
     section.raw("<code>selvedge check</code>.</p></section>");
     section
 }

@@ -15,7 +15,7 @@ use selvedge_engine::__private::rules::Kind;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::report::{
-    CellReport, Reached, FoundHazard, Report, ReportBound, ReportEngine, RuleReport, SubjectKind, coverage,
+    CellReport, FoundHazard, Reached, Report, ReportBound, ReportEngine, RuleReport, SubjectKind, coverage,
 };
 use selvedge_report::verdict::{Exit, Verdict};
 use selvedge_spec::ir::Effect;

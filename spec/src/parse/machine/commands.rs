@@ -89,7 +89,7 @@ fn empty_command(written: Name, entity: &EntityDecl, key: &FieldDecl) -> Command
         reads: Vec::new(),
         lets: Vec::new(),
         outcomes: Vec::new(),
-        whole: entity.whole,
+        whole: entity.whole && entity.states.iter().any(|state| state.is_initial),
     }
 }
 

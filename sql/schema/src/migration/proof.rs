@@ -144,7 +144,7 @@ fn illegal_rows(mapping: &TableMapping<'_>, [writer, reader]: [&str; 2]) -> Vec<
 /// Finds a row for which a new constraint needs more than 64 bits. `SQLite` goes on with floating point there.
 fn overflow(mapping: &TableMapping<'_>) -> Option<Problem> {
     let TableMapping { old, new, .. } = mapping;
-    let passed = old.legal().conjuncts();
+    let passed = old.legal().clone().conjuncts();
     // No comparison is negated, so a constraint holds if it does with every inexact comparison taken for false.
     let exact = |part: Condition| {
         if passed.contains(&part) && !mapping.computes() && mapping.renamed_states.is_empty() {
@@ -203,7 +203,7 @@ fn illegal_steps(mapping: &TableMapping<'_>, [writer, reader]: [&str; 2]) -> Vec
     let each = steps.into_iter().filter_map(|(step, is_taken)| {
         let [from, to] = [step.from, step.to].map(|state| old.entity.state(state).name.as_str());
         let goal = |it: &Condition| if mapping.backfills { again.on_old_row(it, step.to, to) } else { it.in_state(to) };
-        let legal_for_both = Condition::all([old.legal(), new.legal()]).in_state(from);
+        let legal_for_both = Condition::all([old.legal().in_state(from), new.legal().in_state(from)]);
         let was_legal = legal_for_both.substitute(&|place| Some(before(&step.written, place)));
         let any_step = Condition::all([was_legal, old.legal().in_state(to)]);
 

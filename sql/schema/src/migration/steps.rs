@@ -18,6 +18,7 @@ use crate::views::ViewSchema;
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{Field, System};
 use selvedge_spec::storage::{self, column_name};
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 /// The longest wait for a lock, during which commands wait too. `PostgreSQL` cancels an autovacuum that is in the way
@@ -277,7 +278,7 @@ fn expand(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> String
     sql.extend(new.set_columns().difference(&old.set_columns()).map(|column| ddl::create_index(new, column)));
     let moves = if offline { new.moves() } else { overlap_moves(mapping) };
     // Until the second step, rows can be in states that only the old version spells.
-    let mut both = Table { name: new.name.clone(), columns: new.columns.clone(), ..**new };
+    let mut both = Table { name: new.name.clone(), columns: new.columns.clone(), legal: OnceCell::new(), ..**new };
     both.columns[1].spellings.extend(old.columns[1].spellings.iter().filter(|_| !offline).cloned());
     let [hold_back, _] = old_checks(mapping, dialect);
     sql + &add_checks + &hold_back + &ddl::create_trigger(&both, &moves, dialect)

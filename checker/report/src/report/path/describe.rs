@@ -8,7 +8,9 @@ use crate::report::{FirstRowReport, first_rows_text, time};
 use crate::steps::Delivery;
 use crate::steps::PathStep;
 use selvedge_spec::interpret::{self, Input, Row, RowEvent, Value, World, wire};
-use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, SpanId, System, Type, View};
+use selvedge_spec::ir::{
+    Command, CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, SpanId, System, Type, View,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 struct PathDescriber<'a> {
@@ -251,7 +253,13 @@ pub(crate) fn wire_text(system: &System, ty: &Type, value: &Value) -> String {
 }
 
 /// `name(a: 1, b: "x")`, without absent fields.
-pub(crate) fn call_text(system: &System, name: &str, fields: &[Field], values: &[Option<Value>], value_text: ValueText) -> String {
+pub(crate) fn call_text(
+    system: &System,
+    name: &str,
+    fields: &[Field],
+    values: &[Option<Value>],
+    value_text: ValueText,
+) -> String {
     let fields = fields.iter().zip(values).filter_map(|(field, value)| {
         value.as_ref().map(|value| format!("{}: {}", field.name, value_text(system, &field.ty, value)))
     });
@@ -265,7 +273,8 @@ fn changes(system: &System, entity: EntityId, before: Option<&Row>, after: Optio
     let differing = fields.filter_map(|(index, field)| {
         let values = [before.and_then(|row| row.fields[index].as_ref()), after.fields[index].as_ref()];
         let [before, after] = values.map(|value| Some(wire_text(system, &field.ty, value?)));
-        let millis = |value: Option<&Value>| if let Value::Int(millis) = value? { Some(i128::from(*millis)) } else { None };
+        let millis =
+            |value: Option<&Value>| if let Value::Int(millis) = value? { Some(i128::from(*millis)) } else { None };
         let lengths = system.is_duration(&field.ty).then_some(values.map(millis));
         if before == after { None } else { Some(Change { field: field.name.text.clone(), before, after, lengths }) }
     });

@@ -24,7 +24,7 @@ pub struct Outline {
     pub obstacles: Vec<String>,
     /// The declared rules, and the built-in ones that need attention. The worst come first.
     pub rules: Vec<OutlinedRule>,
-    /// The number of other built-in rules, the assumptions, the notes and the next step.
+    /// The number of other built-in rules, the assumptions, the notes, what is left out, and the next step.
     pub footnotes: Vec<String>,
     /// The names of the hazards that the declaration permits.
     pub hazards: Vec<String>,
@@ -99,12 +99,21 @@ impl Outline {
             footnotes: lines(|page| {
                 page.count_built_in(report, &counted);
                 page.assumptions_and_notes(report);
+                left_out(report).iter().for_each(|line| page.line(0, line));
                 page.next_step(report);
             }),
             hazards: report.findings.iter().map(|hazard| hazard.name.clone()).collect(),
             paths: outline_paths(report, &listed),
         }
     }
+}
+
+/// Explains each claim that the headline counts as left out.
+fn left_out(report: &Report) -> Vec<String> {
+    let rules = report.not_applicable.iter().filter(|name| report.is_left_out(name));
+    let of_rules = rules.map(|name| format!("Left out: {name}. {}", report.not_applicable_reason(name)));
+    let others = report.left_out_claims().into_iter().map(|it| format!("Left out: {} ({}).", it.subject, it.cause));
+    of_rules.chain(others).collect()
 }
 
 /// Outlines the paths of the listed rules that do not hold, of the hazards, and of the other listed rules.

@@ -1,0 +1,88 @@
+//! Fields that no command reads do not multiply the arrangements, and no violation among them is missed.
+
+use crate::unbounded::support::{certificate, checked, confirm, declared, is_proved, rule, shown, unbounded};
+use selvedge_engine::Options;
+use selvedge_engine::declaration::Declaration;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
+use selvedge_tests::need;
+
+/// A form whose fields are filled one by one, each with a rule of its own.
+fn form(fields: usize) -> String {
+    let parts = (0..fields)
+        .map(|i| format!("f{i}: Bool?; fill{i}(f{i}): Open; always r{i}: self in Draft implies self.f{i} is none;\n"));
+    format!("machine Form {{ states initial Draft, Open; open: Draft -> Open;\n{} }}", parts.collect::<String>())
+}
+
+/// Checks by searches alone, as far as the rules allow.
+fn without_solver(text: &str) -> Report {
+    let mut options = unbounded();
+    options.unbounded.solver = Some("./no-solver".into());
+    checked(&declared(text), &options)
+}
+
+#[test]
+fn the_arrangements_grow_with_the_number_of_fields_and_not_with_their_combinations() {
+    let report = without_solver(&form(30));
+    assert!(is_proved(&report, "r29") && is_proved(&report, "facts_hold"), "{}", shown(&report));
+    assert!(report.worlds <= 3 * 30, "{}", shown(&report));
+}
+
+#[test]
+fn z3_confirms_the_invariant_of_the_projections() {
+    need!(Z3);
+    assert!(confirm(certificate(&without_solver(&form(4)))).is_ok_and(|questions| questions > 0));
+}
+
+/// A machine that copies among four fields at random, and has three rules about one to three of them.
+fn random_machine(random: &mut fastrand::Rng) -> String {
+    let field = |random: &mut fastrand::Rng| format!("f{}", random.usize(..4));
+    let mut text = String::from("machine M { f0: Bool?; f1: Bool?; f2: Bool?; f3: Bool?;\n");
+    text += "states initial S0, S1, S2, final S3; a: S0 -> S1; b: S1 -> S2; c: S2 -> S3;\n";
+    for index in 0..4 {
+        let other = field(random);
+        let effect = match random.usize(..4) {
+            0 if other != format!("f{index}") => format!("set {{ f{index} = self.{other} }}"),
+            1 => format!("set {{ f{index} = {} }}", random.bool()),
+            2 if other != format!("f{index}") => format!("set {{ f{index} = input.v, {other} = input.v }}"),
+            _ => format!("set {{ f{index} = input.v }}"),
+        };
+        let input = if effect.contains("input") { "(v: Bool?)" } else { "" };
+        let guard = if random.usize(..6) == 0 { format!("when self.{} is none", field(random)) } else { String::new() };
+        let from = random.usize(..3);
+        text += &format!("t{index}{input}: S{from} -> S{} {guard} => {effect};\n", random.usize(from..4));
+    }
+    for index in 0..3 {
+        let tests = (0..random.usize(1..4)).map(|_| {
+            let own = field(random);
+            match random.usize(..3) {
+                0 => format!("self.{own} is none"),
+                1 => format!("self.{own} == {}", random.bool()),
+                _ => format!("self.{own} is some"),
+            }
+        });
+        let tests = tests.collect::<Vec<_>>().join(" && ");
+        text += &format!("never r{index}: self in S{} && {tests};\n", random.usize(1..4));
+    }
+    text + "bound all { M: 1; } }"
+}
+
+/// The bound has every value, so its search is the reference: for the verdict, and for the length of the path.
+#[test]
+fn the_projections_give_the_results_of_all_worlds() {
+    let mut random = fastrand::Rng::with_seed(1);
+    let mut counts = [0, 0];
+    for _ in 0..selvedge_tests::scaled(300) {
+        let text = random_machine(&mut random);
+        let Ok(declaration) = Declaration::parse("test.life", &text, false) else { continue };
+        let all_worlds = checked(&declaration, &Options { bound: Some("all".to_owned()), ..Options::default() });
+        let searched = without_solver(&text.replace("bound all { M: 1; }", ""));
+
+        for name in ["r0", "r1", "r2"] {
+            let [expected, found] = [&all_worlds, &searched].map(|it| rule(it, name).path.as_deref().map(<[_]>::len));
+            assert_eq!(found, expected, "{name} of\n{text}\n{}", shown(&searched));
+            counts[usize::from(rule(&searched, name).verdict == Verdict::Violated)] += 1;
+        }
+    }
+    assert!(counts.iter().all(|count| *count >= 30), "{counts:?}");
+}
