@@ -9,8 +9,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD
 rounds=${1:-3}
-place=$(mktemp -d)
-trap 'rm -rf "$place"' EXIT
+source benches/measure.sh valgrind
 unset CARGO_INCREMENTAL RUSTFLAGS
 peers=benches/benches/work/peers
 version() { sed -n "s/^$1 = \"\(.*\)\"/\1/p" Cargo.toml; }
@@ -30,9 +29,16 @@ selvedge="selvedge = { path = \"$root/runtime\" }"
 declaration model/src/loom_agent.rs | package agent "$selvedge"
 declaration benches/src/pump.rs | package pump "$selvedge"
 package statum "statum = \"$(version statum)\"" <"$peers/statum.rs"
-{ grep -v '^use crate' "$peers/smlang.rs"; grep 'enum Happens' benches/src/single_pump.rs; } |
+{ grep -v '^use crate' "$peers/smlang.rs"; grep 'enum Happens' benches/src/single_pump.rs | sed 's/enum/pub enum/'; } |
     package smlang "smlang = \"$(version smlang)\""
 package libraries "$(grep -E '^(proc-macro2|quote|syn|serde_core|serde_json) = ' Cargo.toml)" </dev/null
+
+alone="selvedge = { path = \"$root/runtime\", default-features = false }"
+sed -n '/^pub mod by_event/,/^}/p' benches/src/single_pump.rs | package standalone "$alone"
+states=100 transitions=150 fields=1 rules=0 benches/declaration.sh machine |
+    sed '/key id/d; s/^machine .*/selvedge::lifecycle! { #[standalone] machine Claim {/; $s/$/ }/' | package hundred "$alone"
+"$release/selvedge" export rust tests/generated/chunked.life | package exported ''
+package by_hand '' <"$peers/chunked.rs"
 
 # least COMMAND...: prints the minimum of the CPU seconds of all rounds
 least() {
@@ -77,10 +83,16 @@ instructions() {
         touched "$name" 2>"$place/log"
         checked=$(rounds=$((rounds * 4)) least touched "$name")
         [[ $name != agent ]] || agent=$built
+        [[ $name != statum ]] || statum=$built
         counted=$(instructions "$name")
         awk -v name="$name" -v built="$built" -v agent="$agent" -v checked="$checked" -v counted="$counted" \
             'BEGIN { printf "| %s | %.2f | %.2f | %.2f | %s |\n", name, built, built / agent, checked, counted }'
     done
+    printf '\n| a standalone machine | CPU seconds | compared with |\n| --- | ---: | --- |\n'
+    echo "| clean build of the exported \`tests/generated/chunked.life\` | $(rounds=15 least clean exported) | $(rounds=15 least clean by_hand) by hand |"
+    echo "| that of the pump, with the macro and no default features | $(least clean standalone) | $statum for statum |"
+    CARGO_INCREMENTAL=0 touched hundred 2>"$place/log"
+    echo "| \`cargo check\`, not incremental, of 100 states and 150 transitions | $(CARGO_INCREMENTAL=0 least touched hundred) | |"
     printf '\nLoomAgent: %s lines declared; the pump: %s.\n' \
         "$(declaration model/src/loom_agent.rs | wc -l)" "$(declaration benches/src/pump.rs | wc -l)"
 } >"$place/published"

@@ -8,7 +8,15 @@ import { byId, element, prose, terminal } from "./dom";
 import { Editor, rustViewer } from "./editor";
 import { fitsInLink, fragmentOf, textOf } from "./link";
 import { type Checked, messageOf, type Progress } from "./protocol";
-import { reportColumns, showChecked, showDiagrams, showEffort, showObstacle, showProgress, showStatus } from "./results";
+import {
+  reportColumns,
+  showChecked,
+  showDiagrams,
+  showEffort,
+  showObstacle,
+  showProgress,
+  showStatus,
+} from "./results";
 import { run } from "./runner";
 import { connectTabs } from "./tabs";
 

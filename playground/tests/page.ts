@@ -418,7 +418,9 @@ test("the search finds each guide by its title, and each guide leads to a whole 
   for (const file of readdirSync(`${SITE}/docs/guide`).filter((name) => name.endsWith(".html"))) {
     await page.goto(`${ORIGIN}/docs/guide/${file}`);
     const title = await page.innerText("main h1");
-    const declarations = await page.locator("main code.language-selvedge:not(.fragment), main a[href$='.life.html']").count();
+    const declarations = await page
+      .locator("main code.language-selvedge:not(.fragment), main a[href$='.life.html']")
+      .count();
     // That guide checks a file against the declaration of the one before it.
     assert(declarations > 0 || file === "history.html", `${file} has no declaration to open`);
 

@@ -6,6 +6,8 @@ use super::output::{self, OutputFormat};
 use super::signals::CaughtSignals;
 use super::target::Targets;
 use crate::mutants::{self, OwnRules, SurveyWatch};
+use crate::sync::mpsc::{RecvTimeoutError, Sender, channel};
+use crate::sync::thread::{self, JoinHandle};
 use clap::Args;
 use selvedge_engine::__private::check::{all_threads, require_rules};
 use selvedge_engine::__private::progress::Watch;
@@ -16,8 +18,6 @@ use selvedge_report::verdict::{Exit, Verdict};
 use std::collections::BTreeSet;
 use std::num::NonZero;
 use std::sync::Arc;
-use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
-use std::thread::JoinHandle;
 use std::time::Duration;
 
 /// The maximum number of worlds of each search in the preliminary check of the unchanged declaration.
@@ -108,7 +108,7 @@ impl Alarm {
     fn set(after: Duration, watch: &Arc<Watch>) -> Self {
         let (cancel, cancelled) = channel();
         let watch = Arc::clone(watch);
-        let thread = std::thread::spawn(move || {
+        let thread = thread::spawn(move || {
             let rings = cancelled.recv_timeout(after) == Err(RecvTimeoutError::Timeout) && !watch.is_interrupted();
             if rings {
                 watch.interrupt();

@@ -56,8 +56,8 @@ fn the_explorer_walks_to_the_violation_of_a_machine() {
     let explorer = Explorer::start(&[&scratch.file("order.life", ORDER)]);
 
     let mut page = explorer.get(&explorer.first());
-    for command in ["New", "Pay", "Refund", "Ship"] {
+    for command in ["new(", "pay(", "refund(", "ship("] {
         page = explorer.get(&page.step(&[command]));
     }
-    assert!(page.body.contains("bound derived") && page.body.contains("This world violates"), "{}", page.body);
+    assert!(page.body.contains("derived bound") && page.body.contains("This world violates"), "{}", page.body);
 }

@@ -101,7 +101,7 @@ fn a_path_beyond_the_bound_is_offered() {
 fn a_check_that_has_not_finished_does_not_pass_for_a_proof() {
     let text = "machine Counter {
         count: u32 = 0;
-        states initial Running;
+        states initial final Running;
         tick: Running when self.count < 4000000000 => set { count = self.count + 1 };
         always few: self.count < 3999999999;
         bound one { Counter: 1; }

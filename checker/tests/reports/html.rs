@@ -129,8 +129,14 @@ fn the_total_of_cells_agrees_with_the_table() {
         assert_eq!(count(CellStatus::Reached), cells.reached, "{}", report.system);
         assert_eq!(count(CellStatus::NeverReached), cells.declared - cells.reached, "{}", report.system);
     }
-    let page =
-        crate::commands::support::run(&["check", "examples/time/hold.life", "--bound", "small", "--format", "html"]);
+    let page = crate::commands::support::run(&[
+        "check",
+        concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/time/hold.life"),
+        "--bound",
+        "small",
+        "--format",
+        "html",
+    ]);
     assert!(page.out.contains("not required") && !page.out.contains("<td class=\"c-never\""), "{}", page.err);
 }
 

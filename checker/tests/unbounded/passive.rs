@@ -11,7 +11,7 @@ use selvedge_tests::need;
 fn form(fields: usize) -> String {
     let parts = (0..fields)
         .map(|i| format!("f{i}: Bool?; fill{i}(f{i}): Open; always r{i}: self in Draft implies self.f{i} is none;\n"));
-    format!("machine Form {{ states initial Draft, Open; open: Draft -> Open;\n{} }}", parts.collect::<String>())
+    format!("machine Form {{ states initial Draft, final Open; open: Draft -> Open;\n{} }}", parts.collect::<String>())
 }
 
 /// Checks by searches alone, as far as the rules allow.

@@ -62,7 +62,7 @@ fn z3_misses_each_arrangement_that_a_certificate_leaves_out() {
     need!(Z3);
     let report = order();
     let arrangements: Vec<_> = certificate(&report).lines().filter(|line| line.starts_with("  ")).collect();
-    assert_eq!(arrangements.len(), 7);
+    assert_eq!(arrangements.len(), 13);
     for arrangement in arrangements {
         let answer = confirm(&certificate(&report).replace(arrangement, "")).expect_err(arrangement);
         assert!(answer.contains("the invariant"), "{answer}");

@@ -92,7 +92,7 @@ impl Range {
             Arithmetic::Bits(operation, width) => {
                 let all = (1 << width) - 1;
                 let [left, right] = [self, other].map(|it| if it.low < 0 { all } else { it.high.clamp(0, all) });
-                let ones = (1 << left.max(right).cast_unsigned().bit_width()) - 1;
+                let ones = (1 << left.max(right).cast_unsigned().checked_ilog2().map_or(0, |highest| highest + 1)) - 1;
                 (0, if operation == BitOperation::And { left.min(right) } else { ones.min(left + right) })
             }
         };

@@ -115,3 +115,12 @@ fn any_edit_of_a_machine_is_refused_or_can_be_formatted() {
     }
     assert!((100..900).contains(&valid), "{valid}");
 }
+
+#[test]
+fn a_machine_whose_states_are_missing_or_swallowed_has_one_error() {
+    let swallowed = "machine Door { const N = 3 states initial A, final B; go: A -> B; always r: self in A; }";
+    for text in ["machine Door {}", swallowed] {
+        let problems = selvedge_spec::examine(source::tokens(text).expect("it has tokens"), false).diagnostics;
+        assert_eq!(problems.len(), 1, "{text}");
+    }
+}

@@ -6,7 +6,7 @@
 //! `caller` into one class. A search has a few rows of some entities, and `plan.rows` says how many of each.
 
 use super::plan::SearchPlan;
-use super::projections::Projections;
+use super::projections::ArrangementProjections;
 use super::usage::PlaceUsage;
 use super::value_class::ValueClass;
 use selvedge_spec::interpret::World;
@@ -19,7 +19,7 @@ pub(super) struct ValueClasses<'a> {
     /// For each place, the index of its class in `all`.
     pub(super) index: PerPlace<usize>,
     pub(super) all: Vec<ValueClass>,
-    pub(super) projections: Projections,
+    pub(super) projections: ArrangementProjections,
     /// As in the plan.
     pub(super) tests_code: bool,
 }
@@ -56,7 +56,7 @@ impl<'a> ValueClasses<'a> {
 
         let all: Vec<_> =
             members_by_class.into_iter().map(|members| ValueClass::new(places, members, &usage, plan)).collect();
-        let projections = Projections::new(&usage, &all, &index, plan.tests_code);
+        let projections = ArrangementProjections::new(&usage, &all, &index, plan.tests_code);
         Self { places, index, all, projections, tests_code: plan.tests_code }
     }
 

@@ -10,7 +10,7 @@
 
 use super::classes::ValueClasses;
 use super::gaps::MAX_ORDERED;
-use super::projections::Projection;
+use super::projections::PassivePlaces;
 use super::supply::ValueSupply;
 use super::usage::ValueUse;
 use super::value_class::insert_sorted;
@@ -38,7 +38,7 @@ impl ValueClasses<'_> {
         let mut inputs = self.inputs_of_projection(places, &[], stored)?;
 
         // An input that gives each passive place its first choice is listed already.
-        let has_input = |projection: &&Projection| projection.iter().any(|place| places.contains(*place));
+        let has_input = |projection: &&PassivePlaces| projection.iter().any(|place| places.contains(*place));
         for projection in self.projections.all.iter().filter(has_input) {
             let listed: Set<_> = inputs.iter().collect();
             let mut further = self.inputs_of_projection(places, projection, stored)?;

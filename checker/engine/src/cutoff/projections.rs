@@ -23,15 +23,15 @@ use selvedge_spec::places::{FlatValues, PerPlace, PlaceId, ValuePlaces};
 use std::collections::BTreeSet;
 
 /// The places that a projection adds to the core, in ascending order.
-pub(super) type Projection = Vec<PlaceId>;
+pub(super) type PassivePlaces = Vec<PlaceId>;
 
 /// The division of the places of a search. One that nothing reads is in neither part.
-pub(super) struct Projections {
+pub(super) struct ArrangementProjections {
     is_core: PerPlace<bool>,
-    pub(super) all: Vec<Projection>,
+    pub(super) all: Vec<PassivePlaces>,
 }
 
-impl Projections {
+impl ArrangementProjections {
     /// Divides the `classes`. `index` has the position among them of the class of each place.
     pub(super) fn new(
         usage: &PlaceUsage<'_>,
@@ -62,9 +62,9 @@ impl Projections {
         let mut all = BTreeSet::new();
         for own in of_rules.chain(read().map(|class| vec![class])).map(with_records) {
             let members: BTreeSet<_> = own.difference(&core).flat_map(|class| &classes[*class].members).collect();
-            all.insert(members.into_iter().copied().collect::<Projection>());
+            all.insert(members.into_iter().copied().collect::<PassivePlaces>());
         }
-        all.remove(&Projection::new());
+        all.remove(&PassivePlaces::new());
         Self { is_core: index.with_each(|place| core.contains(&index[place])), all: all.into_iter().collect() }
     }
 
@@ -87,7 +87,7 @@ impl KnownProjections {
     pub(super) fn insert(
         &mut self,
         places: &ValuePlaces<'_>,
-        projections: &Projections,
+        projections: &ArrangementProjections,
         core: Vec<FlatRow>,
         rows: &[FlatRow],
     ) -> bool {

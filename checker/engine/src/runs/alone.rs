@@ -28,7 +28,7 @@ const MAX_MISSES: usize = 50;
 type OpenMutants = BTreeMap<usize, usize>;
 
 /// Commands, by the world before them.
-type Examples = BTreeMap<World, BTreeSet<(CommandId, Input)>>;
+type CommandsByWorld = BTreeMap<World, BTreeSet<(CommandId, Input)>>;
 
 /// The number of runs that seek a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -123,12 +123,12 @@ pub fn seek_violations_together(
 /// then each command for each row at the end of such a run. The worlds also have rows of hidden entities, after those
 /// of the declared ones. There are no examples if a check of the system cannot begin.
 #[must_use]
-pub fn example_steps(system: &System) -> Examples {
+pub fn example_steps(system: &System) -> CommandsByWorld {
     let declaration = without_text(LoweredSystem::without_messages(system.as_declared().clone()));
     let collect = |mut runs: RandomRuns<'_, '_>| {
         runs.explore();
 
-        let mut examples = Examples::new();
+        let mut examples = CommandsByWorld::new();
         let mut ends = BTreeSet::new();
         for run in &runs.corpus.runs_to_new_cells {
             let mut simulation = runs.setting.simulation(run.first);
@@ -150,7 +150,7 @@ pub fn example_steps(system: &System) -> Examples {
 
 /// Sends each command of the examples to each row of some worlds. No run sends a message to a row that cannot have
 /// caused it, but the command has an answer for that too.
-fn add_examples_for_all_rows(system: &System, worlds: BTreeSet<World>, examples: &mut Examples) {
+fn add_examples_for_all_rows(system: &System, worlds: BTreeSet<World>, examples: &mut CommandsByWorld) {
     let input_by_command: BTreeMap<_, _> = inserted(examples.values().flatten().cloned());
     for world in worlds {
         let mut commands = Vec::new();

@@ -7,7 +7,7 @@ use selvedge_report::report::text_with_unit;
 use selvedge_spec::ir::{Command, CommandId};
 use std::collections::BTreeSet;
 
-/// A collapsed list with a line for each command that a client can send.
+/// A collapsed list of the commands that a client can send, with their inputs.
 pub(super) fn contents(session: &WebSession) -> Html {
     let system = session.system().as_declared();
     let mut html = Html::default();
@@ -26,8 +26,10 @@ pub(super) fn contents(session: &WebSession) -> Html {
 
     html.raw("<ul class=\"inputs\">");
     for (id, command) in (0..).map(CommandId).zip(&system.commands).filter(|(_, command)| command.from.is_none()) {
-        html.raw("<li><code>").text(command.written.as_str()).raw("</code> ").add(&values(session, id, command));
-        html.raw("</li>");
+        let lines = values(session, id, command);
+        if !lines.is_empty() {
+            html.raw("<li><code>").text(command.written.as_str()).raw("</code> ").add(&lines).raw("</li>");
+        }
     }
     html.raw("</ul></details>");
     html

@@ -57,13 +57,9 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     section
 }
 
-/// A path that the session cannot take, as a diagram and a list without links.
+/// A path that the session cannot take, as a list without links, and a diagram.
 pub(super) fn fixed(steps: &[StepReport], title: &str) -> Html {
     let mut html = Html::default();
-    if steps.len() <= MAX_STEPS {
-        html.sequence(steps, title);
-    }
-
     html.raw("<ol>");
     for part in abridged(steps) {
         match part {
@@ -75,6 +71,10 @@ pub(super) fn fixed(steps: &[StepReport], title: &str) -> Html {
         };
     }
     html.raw("</ol>");
+
+    if steps.len() <= MAX_STEPS {
+        html.sequence(steps, title);
+    }
     html
 }
 

@@ -10,6 +10,7 @@ use selvedge_engine::__private::interactive::{RuleStatus, StepPreview};
 use selvedge_engine::__private::rules::{Kind, RuleInfo};
 use selvedge_engine::__private::support::numbers::plural;
 use selvedge_render::rule_condition;
+use selvedge_spec::ir::Rule;
 
 pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     let mut builtin = Vec::new();
@@ -75,12 +76,16 @@ fn violation_here(session: &WebSession, rule: &RuleInfo, local: &LocalStatus, de
     line
 }
 
-/// The rule of this name as it is declared; empty for a built-in one.
+/// The kind and the condition of the rule of this name; empty for a built-in one.
 pub(super) fn claim(session: &WebSession, name: &str) -> Html {
+    quoted(session, name, |rule, condition| format!("{}: {condition}", rule.kind.keyword()))
+}
+
+fn quoted(session: &WebSession, name: &str, words: fn(&Rule, String) -> String) -> Html {
     let mut html = Html::default();
     if let Some(rule) = session.system().rules.iter().find(|rule| rule.name.text == name) {
-        let condition = rule_condition(&session.declaration, rule);
-        html.raw("<code class=\"claim\">").text(&format!("{}: {condition}", rule.kind.keyword())).raw("</code>");
+        let text = words(rule, rule_condition(&session.declaration, rule));
+        html.raw("<code class=\"claim\">").text(&text).raw("</code>");
     }
     html
 }
@@ -113,23 +118,26 @@ fn list(session: &WebSession, rules: &[(&RuleInfo, LocalStatus)]) -> Html {
     let mut list = Html::default();
     list.raw("<ul class=\"lights\">");
     for (rule, local) in rules {
-        list.add(&line(rule, local, &claim(session, &rule.name)));
+        list.add(&line(rule, local, &quoted(session, &rule.name, |_, condition| condition)));
     }
     list.raw("</ul>");
     list
 }
 
-fn line(rule: &RuleInfo, local: &LocalStatus, claim: &Html) -> Html {
+fn line(rule: &RuleInfo, local: &LocalStatus, condition: &Html) -> Html {
     let mut line = Html::default();
     line.raw("<li><span>").add(&word(rule.kind, &local.status));
     line.raw(if local.of_step { "<small>on the last step</small>" } else { "" }).raw("</span><span>");
+    if rule.kind != Kind::Builtin {
+        line.text(rule.kind.word()).raw(" ");
+    }
     line.raw("<code>").text(&rule.name).raw("</code>");
     if let RuleStatus::Broken(detail) = &local.status
         && !detail.is_empty()
     {
         line.raw("<small class=\"bad\">").prose(detail).raw("</small>");
     }
-    line.raw("<small>").prose(&rule.says).raw("</small>").add(claim).raw("</span></li>");
+    line.raw("<small>").prose(&rule.says).raw("</small>").add(condition).raw("</span></li>");
     line
 }
 

@@ -121,8 +121,11 @@ impl<'e> BitFields<'e> {
 
     /// The number of bits of the result, or of an operand before it is shifted to the right.
     fn width(&self) -> u32 {
-        let of_operands = self.terms.iter().map(|term| term.mask.bit_width() + term.shift.min(0).unsigned_abs());
-        of_operands.fold(self.mask().bit_width(), u32::max)
+        let of_operands = self
+            .terms
+            .iter()
+            .map(|term| term.mask.checked_ilog2().map_or(0, |highest| highest + 1) + term.shift.min(0).unsigned_abs());
+        of_operands.fold(self.mask().checked_ilog2().map_or(0, |highest| highest + 1), u32::max)
     }
 
     /// Returns the expression with its type. `convert` gives an operand modulo the size of a type.

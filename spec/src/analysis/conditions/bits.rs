@@ -220,7 +220,7 @@ impl LocalScope<'_> {
 
 /// The number of bits in which the integers of a range differ.
 fn width_of(range: Range) -> u8 {
-    let bits = (range.high - range.low).max(0).cast_unsigned().bit_width();
+    let bits = (range.high - range.low).max(0).cast_unsigned().checked_ilog2().map_or(0, |highest| highest + 1);
     bits.try_into().expect("it is at most 128")
 }
 
