@@ -56,8 +56,8 @@ impl<'a> ValueClasses<'a> {
 
         let all: Vec<_> =
             members_by_class.into_iter().map(|members| ValueClass::new(places, members, &usage, plan)).collect();
-        let projections = ArrangementProjections::new(&usage, &all, &index, plan.tests_code);
-        Self { places, index, all, projections, tests_code: plan.tests_code }
+        let projections = ArrangementProjections::new(&usage, &all, &index, plan.tests_code());
+        Self { places, index, all, projections, tests_code: plan.tests_code() }
     }
 
     /// Returns the class of a place.

@@ -88,7 +88,7 @@ mod value_class;
 
 use crate::evidence::Evidence;
 use crate::rules::RuleId;
-use plan::{SearchPlan, SearchedRules};
+use plan::{SearchPlan, SearchSubject, SearchedRules};
 use proof::Searcher;
 use records::{SearchRecord, publish};
 
@@ -121,7 +121,6 @@ impl Arrangements {
             // The built-in rules were tested with samples. That is enough unless the user asks for proofs, or some
             // coverage is missing.
             plan.builtin &= evidence.setting.options.unbounded.enabled || !evidence.goals().of_coverage().is_empty();
-            plan.tests_code &= plan.builtin;
             plan.rules.retain(|index| evidence.open().is_undecided(RuleId::declared(*index)));
 
             if plan.builtin || !plan.rules.is_empty() {
@@ -138,7 +137,7 @@ impl Arrangements {
 pub(crate) fn search_mutant(evidence: &mut Evidence<'_>) {
     let mut records = Vec::new();
     for plan in plan::plans(evidence, SearchedRules::Declared) {
-        records.push(Searcher::new(evidence).carry_out(SearchPlan { skips_failed_steps: true, ..plan }));
+        records.push(Searcher::new(evidence).carry_out(SearchPlan { subject: SearchSubject::Mutant, ..plan }));
     }
     publish(&records, evidence);
 }

@@ -41,6 +41,17 @@ pub(super) struct PlannedRule {
     pub(super) in_check: RuleId,
 }
 
+/// The thing whose steps a search takes.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) enum SearchSubject {
+    #[default]
+    Declaration,
+    /// Code that is compared with the declaration. It may read and change whatever it likes.
+    Code,
+    /// A declaration with a fault. Many of its steps fail, and the search goes on without them.
+    Mutant,
+}
+
 /// The task of one search.
 #[derive(Clone, Default)]
 pub(super) struct SearchPlan {
@@ -49,10 +60,7 @@ pub(super) struct SearchPlan {
     /// True if the search executes the system under check and decides the built-in rules. Otherwise it uses the
     /// interpreter alone, and only its paths are replayed on the system.
     pub(super) builtin: bool,
-    /// True if it executes a system under check that is not the interpreter.
-    pub(super) tests_code: bool,
-    /// True if the search goes on after a step that fails, as many of a mutant do.
-    pub(super) skips_failed_steps: bool,
+    pub(super) subject: SearchSubject,
     /// The indices of the declared rules.
     pub(super) rules: Vec<usize>,
     /// The maximum number of rows of each entity.
@@ -67,6 +75,10 @@ pub(super) struct SearchPlan {
 }
 
 impl SearchPlan {
+    pub(super) fn tests_code(&self) -> bool {
+        self.builtin && self.subject == SearchSubject::Code
+    }
+
     pub(super) fn has_cutoff(&self) -> bool {
         self.cutoff == Cutoff::Known
     }
@@ -183,8 +195,11 @@ fn plans_for_builtin_rules(
     cutoff_of: &dyn Fn(EntityId) -> Result<Vec<usize>, String>,
 ) -> Vec<SearchPlan> {
     let setting = evidence.setting;
-    let tests_code = evidence.ledger.attempt().subject != SubjectKind::Interpreter;
-    let builtin = SearchPlan { builtin: true, tests_code, ..SearchPlan::default() };
+    let subject = match evidence.ledger.attempt().subject {
+        SubjectKind::Interpreter => SearchSubject::Declaration,
+        _ => SearchSubject::Code,
+    };
+    let builtin = SearchPlan { builtin: true, subject, ..SearchPlan::default() };
     if setting.uses_elements {
         return vec![builtin];
     }

@@ -15,7 +15,7 @@ use super::arrangement::{FlatRow, RenamedValue};
 use super::basis::{Basis, copy_as_basis};
 use super::chains::NarrowGap;
 use super::classes::ValueClasses;
-use super::plan::{PlannedRule, SearchPlan};
+use super::plan::{PlannedRule, SearchPlan, SearchSubject};
 use super::projections::KnownProjections;
 use super::step_limits::{CauseOfGivingUp, CutoffProgress, StepLimits};
 use crate::evidence::Evidence;
@@ -280,7 +280,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         let mut all = Vec::new();
         for (index, command) in self.system.commands.iter().enumerate() {
             // Faulty code may change these rows by a command that is not declared to touch them.
-            let is_needed = self.plan.tests_code || self.plan.rows[command.entity.0] > 0;
+            let is_needed = self.plan.tests_code() || self.plan.rows[command.entity.0] > 0;
             if !is_needed {
                 continue;
             }
@@ -314,7 +314,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
                     results.push(StepResult::NewWorld { command: index, world: after.number });
                 }
                 Some(_known) => {}
-                None if self.plan.skips_failed_steps => {}
+                None if self.plan.subject == SearchSubject::Mutant => {}
                 None => results.push(StepResult::Failed),
             }
 

@@ -273,8 +273,7 @@ fn changes(system: &System, entity: EntityId, before: Option<&Row>, after: Optio
     let differing = fields.filter_map(|(index, field)| {
         let values = [before.and_then(|row| row.fields[index].as_ref()), after.fields[index].as_ref()];
         let [before, after] = values.map(|value| Some(wire_text(system, &field.ty, value?)));
-        let millis =
-            |value: Option<&Value>| if let Value::Int(millis) = value? { Some(i128::from(*millis)) } else { None };
+        let millis = |value: Option<&Value>| if let Value::Int(millis) = value? { Some(*millis) } else { None };
         let lengths = system.is_duration(&field.ty).then_some(values.map(millis));
         if before == after { None } else { Some(Change { field: field.name.text.clone(), before, after, lengths }) }
     });
