@@ -33,7 +33,7 @@ pub(super) fn failures(report: &Report) -> String {
 
 /// The counterexample of a rule as JSON, because steps cannot be compared directly.
 fn counterexample(rule: &RuleReport) -> serde_json::Value {
-    serde_json::json!([rule.path, rule.start, rule.loop_from])
+    serde_json::json!([rule.path.as_deref(), rule.start, rule.loop_from])
 }
 
 /// `twin` is an earlier rule with the same counterexample.
