@@ -67,7 +67,7 @@ test("the keyboard reaches the steps and every panel", async () => {
   assert.match(await page.innerText(".deciding"), /refund: Paid -> Paid/);
 
   await press("Shift+Tab", "Shift+Tab", "Shift+Tab", "ArrowRight");
-  await page.locator("#diagram .lifecycle:visible").getByText("Shipped").waitFor();
+  await page.locator("#diagram .lifecycle:visible").getByText("Shipped", { exact: true }).waitFor();
   await press("ArrowRight");
   await page.locator("#rust").getByText("pub struct Order<").waitFor();
   await press("End");
@@ -110,9 +110,10 @@ test("the stepper keeps its place and its focus when the check ends", async () =
   faults.set("/playground/z3-built.wasm", (content) => z3.promise.then(() => content));
   const text = `machine Meter {
     low: u32 = 0; high: u32 = 0;
-    states initial A, B, C, D;
+    states initial A, B, C, final D;
     b: A -> B; c: B -> C; d: C -> D;
-    add(n: u32): D when self.high + input.n < 4000000000 => set { low = self.low + input.n, high = self.high + input.n };
+    add(n: u32): D when self.high + input.n < 99999999 && self.low + input.n < 99999999
+      => set { low = self.low + input.n, high = self.high + input.n };
     never deep: self in D;
     always equal: self.low == self.high;
   }`;
@@ -415,18 +416,22 @@ test("each page of the manual has a search that works", async () => {
 });
 
 test("the search finds each guide by its title, and each guide leads to a whole declaration", async () => {
-  for (const file of readdirSync(`${SITE}/docs/guide`).filter((name) => name.endsWith(".html"))) {
+  const titles = new Map<string, string>();
+  for (const file of readdirSync(`${SITE}/docs/guide`).filter((name) => /^\w+\.html$/.test(name))) {
     await page.goto(`${ORIGIN}/docs/guide/${file}`);
-    const title = await page.innerText("main h1");
-    const declarations = await page
-      .locator("main code.language-selvedge:not(.fragment), main a[href$='.life.html']")
-      .count();
+    titles.set(file, await page.innerText("main h1"));
+    const declarations = page.locator("main code.language-selvedge:not(.fragment), main a[href$='.life.html']");
     // That guide checks a file against the declaration of the one before it.
-    assert(declarations > 0 || file === "history.html", `${file} has no declaration to open`);
+    assert((await declarations.count()) > 0 || file === "history.html", `${file} has no declaration to open`);
+  }
 
-    await page.goto(`${ORIGIN}/index.html?search=${encodeURIComponent(title.toLowerCase())}`);
-    const first = await page.locator("#mdbook-searchresults a").first().getAttribute("href");
-    assert.match(first ?? "", new RegExp(`guide/${file}`), title);
+  await page.goto(`${ORIGIN}/index.html?search=timer`);
+  const first = page.locator("#mdbook-searchresults li:first-child");
+  await first.waitFor();
+  for (const [file, title] of titles) {
+    await page.fill("#mdbook-searchbar", title);
+    await page.keyboard.press("End");
+    await first.locator(`a[href*="guide/${file}"]`).waitFor();
   }
 });
 

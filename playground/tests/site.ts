@@ -34,9 +34,10 @@ await once(server.listen(0, "127.0.0.1"), "listening");
 export const ORIGIN = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 export const PLAYGROUND = `${ORIGIN}/playground/index.html`;
 
-export const BROWSER = process.env.BROWSER_UNDER_TEST ?? "chromium";
+const BROWSER = process.env.BROWSER_UNDER_TEST ?? "chromium";
 const executablePath = execSync(`command -v ${BROWSER}`, { encoding: "utf8" }).trim();
-// This channel speaks WebDriver BiDi, which needs no patched Firefox.
+// This channel speaks WebDriver BiDi, which needs no patched Firefox. From version 1.65, Playwright sends it a command
+// that Debian's Firefox 153 does not know.
 const browser = await (BROWSER === "chromium"
   ? chromium.launch({ executablePath })
   : firefox.launch({ executablePath, channel: "moz-firefox" }));
@@ -67,7 +68,8 @@ export async function replaceText(page: Page, text: string): Promise<void> {
   await page.evaluate((pasted) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData("text/plain", pasted);
-    document.activeElement?.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+    // Firefox would drop the data of a `ClipboardEvent` that a script has made.
+    document.activeElement?.dispatchEvent(Object.assign(new Event("paste", { bubbles: true }), { clipboardData }));
   }, text);
 }
 

@@ -131,7 +131,7 @@ fn with_progress<T>(title: &str, args: &MutantsArgs, watch: &Arc<Watch>, pass: i
     pass(SurveyWatch { watch, progress: &|begun, all| progress.show(begun, all) })
 }
 
-/// Fails with the counterexample if any method refutes a rule of the unchanged declaration.
+/// Fails with the reason if any method refutes a rule of the unchanged declaration.
 fn require_no_violation(declaration: &Declaration, threads: usize, watch: &Arc<Watch>) -> Result<(), CommandError> {
     let mut options = Options { threads: Some(threads), watch: Arc::clone(watch), ..Options::default() };
     options.limits.fail_fast = true;
@@ -142,7 +142,7 @@ fn require_no_violation(declaration: &Declaration, threads: usize, watch: &Arc<W
         Err(error) if error.exit == Exit::Usage => return Ok(()),
         result => result?,
     };
-    let refuted = report.rules.iter().find(|rule| rule.verdict == Verdict::Violated && rule.path.is_some());
+    let refuted = report.rules.iter().find(|rule| rule.verdict == Verdict::Violated);
     let Some(rule) = refuted else { return Ok(()) };
 
     let path = violation_text(&report, rule, Style { colour: false, width: 100, verbose: false });

@@ -1,6 +1,7 @@
 //! The rules that a check of the explored bound finds violated, and the paths that show it.
 
 use super::session::WebSession;
+use selvedge_engine::__private::rules::Builtin;
 use selvedge_engine::__private::state_graph::{Action, Delivery};
 use selvedge_report::report::{FirstRowReport, Report, RuleReport, StepReport};
 use selvedge_report::verdict::Verdict;
@@ -23,9 +24,18 @@ impl WebSession {
 
     /// The rules that are violated within the bound; none until its check has ended.
     pub(super) fn violations(&self) -> impl Iterator<Item = &RuleReport> {
-        // A derived bound is too small to say that something is unreachable.
-        let counts = |rule: &&RuleReport| rule.path.is_some() || !self.is_bound_derived;
-        self.report().into_iter().flat_map(violated).filter(counts)
+        self.report().into_iter().flat_map(violated).filter(|rule| !self.may_lack_values(rule))
+    }
+
+    /// Returns true if a violation may be due only to the values and rows that the bound lacks. More of them can lead
+    /// to a missing example, or end a wait.
+    fn may_lack_values(&self, rule: &RuleReport) -> bool {
+        let plain = self.plain_report().and_then(|report| report.rules.iter().find(|it| it.name == rule.name));
+        let is_confirmed = plain.is_some_and(|plain| plain.verdict == Verdict::Violated);
+        let is_wait = rule.loop_from.is_some() || rule.name == Builtin::RowsComeBack.name();
+
+        // The author of a bound wants to see a wait within it.
+        !is_confirmed && (rule.path.is_none() || (is_wait && self.is_bound_derived))
     }
 
     /// The path that the check has found for a rule or a hazard, as steps of this session.

@@ -90,7 +90,14 @@ impl MutantRunner<'_> {
             &changed,
             &|rule| !self.without.contains(rule),
             &mut record_result,
-        )
+        )?;
+
+        // These have not had all their runs, in which a rule might have killed them.
+        if self.watch.is_interrupted() {
+            let is_open = |result: &MutantResult| !matches!(result, MutantResult::Killed { .. });
+            open_results.into_iter().filter(|it| is_open(it)).for_each(|it| *it = MutantResult::Interrupted);
+        }
+        Ok(())
     }
 
     /// A mutant, or the unchanged system. It has no commands yet: each run supplies its own.

@@ -98,6 +98,20 @@ fn a_path_beyond_the_bound_is_offered() {
 }
 
 #[test]
+fn a_rule_is_not_called_violated_for_a_value_that_the_bound_lacks() {
+    let lock =
+        "machine Lock { states initial Shut, final Open; attempt(code: u16): Shut -> Open when input.code * 3 == 999;";
+    let folder = Scratch::new("lacking");
+    for rest in [
+        "eventually opens under fair attempt: self in Shut leads to self in Open; }",
+        "reach opens: self in Open; bound small { Lock: 1; code: {1}; } }",
+    ] {
+        let page = settled(&Explorer::start(&[&folder.file("lock.life", format!("{lock} {rest}"))]));
+        assert!(!page.contains("is violated"), "{page}");
+    }
+}
+
+#[test]
 fn a_check_that_has_not_finished_does_not_pass_for_a_proof() {
     let text = "machine Counter {
         count: u32 = 0;

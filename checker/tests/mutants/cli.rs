@@ -27,6 +27,15 @@ fn a_timeout_leaves_the_rest_undecided() {
 }
 
 #[test]
+fn a_declaration_with_an_impossible_reach_is_refused() {
+    let folder = selvedge_tests::Scratch::new("impossible-reach");
+    let text = "machine M { on: Bool = false; states initial A, final B; go: A -> B => set { on = true };
+        reach nope: self in A && self.on; }";
+    let ran = mutants(&[&folder.file("m.life", text)]);
+    assert!(ran.exit == 1 && ran.err.contains("violates `nope` without any fault"), "{}", ran.err);
+}
+
+#[test]
 fn a_rule_that_is_not_there_is_not_disregarded() {
     let ran = mutants(&[DOOR, "--without", "error_as_declared"]);
     assert_eq!(ran.exit, 2);

@@ -29,12 +29,41 @@ fn the_arrangements_grow_with_the_number_of_fields_and_not_with_their_combinatio
 }
 
 #[test]
+fn so_do_those_of_one_rule_that_joins_a_claim_about_each_field() {
+    let claims: Vec<_> = (0..30).map(|i| format!("(self.f{i} is some implies self in Open)")).collect();
+    let joined = format!("{} always joined: {}; }}", form(30).trim_end_matches('}'), claims.join(" && "));
+    let report = without_solver(&joined);
+    assert!(is_proved(&report, "joined") && report.worlds <= 3 * 30, "{}", shown(&report));
+}
+
+#[test]
+fn a_comparison_of_two_optional_fields_adds_no_premise() {
+    let report = without_solver(
+        "machine M { a: u8?; b: u8?; states initial Open, final Shut; put(a): Open; other(b): Open;
+            shut: Open -> Shut => set { a = 1 }, clear { b };
+            never same: self in Shut && self.a == self.b;
+            always different: self in Shut implies self.a != self.b; }",
+    );
+    assert!(is_proved(&report, "same") && is_proved(&report, "different"), "{}", shown(&report));
+}
+
+#[test]
 fn z3_confirms_the_invariant_of_the_projections() {
     need!(Z3);
     assert!(confirm(certificate(&without_solver(&form(4)))).is_ok_and(|questions| questions > 0));
 }
 
-/// A machine that copies among four fields at random, and has three rules about one to three of them.
+/// A condition on the state and on one to three fields.
+fn random_case(random: &mut fastrand::Rng) -> String {
+    let mut tests = vec![format!("self in S{}", random.usize(1..4))];
+    for _ in 0..random.usize(1..4) {
+        let test = ["is none", "is some", "== true", "== false"][random.usize(..4)];
+        tests.push(format!("self.f{} {test}", random.usize(..4)));
+    }
+    tests.join(" && ")
+}
+
+/// A machine that copies among four fields at random, and has three rules about them.
 fn random_machine(random: &mut fastrand::Rng) -> String {
     let field = |random: &mut fastrand::Rng| format!("f{}", random.usize(..4));
     let mut text = String::from("machine M { f0: Bool?; f1: Bool?; f2: Bool?; f3: Bool?;\n");
@@ -53,16 +82,12 @@ fn random_machine(random: &mut fastrand::Rng) -> String {
         text += &format!("t{index}{input}: S{from} -> S{} {guard} => {effect};\n", random.usize(from..4));
     }
     for index in 0..3 {
-        let tests = (0..random.usize(1..4)).map(|_| {
-            let own = field(random);
-            match random.usize(..3) {
-                0 => format!("self.{own} is none"),
-                1 => format!("self.{own} == {}", random.bool()),
-                _ => format!("self.{own} is some"),
-            }
-        });
-        let tests = tests.collect::<Vec<_>>().join(" && ");
-        text += &format!("never r{index}: self in S{} && {tests};\n", random.usize(1..4));
+        let cases: Vec<_> = (0..random.usize(1..3)).map(|_| random_case(random)).collect();
+        text += &if random.bool() {
+            format!("never r{index}: ({});\n", cases.join(") || ("))
+        } else {
+            format!("always r{index}: !(self in S0) implies !({});\n", cases.join(") && !("))
+        };
     }
     text + "bound all { M: 1; } }"
 }

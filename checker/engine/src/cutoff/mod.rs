@@ -48,7 +48,7 @@
 //! | `lists` | find the rules that no search can decide, because they depend on a list |
 //! | `usage`, `builtin_usage`, `classes` | find the distinctions that the declaration makes between the values at its places |
 //! | `value_class`, `supply`, `gaps`, `inputs` | choose the values that stand for all others |
-//! | `projections` | treat the fields that no command observes a few at a time |
+//! | `projections`, `claims` | treat the fields that no command observes a few at a time |
 //! | `row_support`, `condition_support`, `references` | find the rows on which a condition or a row depends |
 //! | `rows`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `basis`, `step_limits` | explore one representative of each arrangement |
@@ -62,6 +62,7 @@ mod builtin_usage;
 #[cfg(feature = "solver")]
 mod certificate;
 mod chains;
+mod claims;
 mod classes;
 mod concrete;
 mod condition_support;

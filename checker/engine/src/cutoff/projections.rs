@@ -4,12 +4,13 @@
 //! `facts_hold` tests each, such as that it is absent in the first state. Their combinations would be 2^50 arrangements.
 //!
 //! The *core* of an arrangement has the states, the keys, and all that commands and views observe. Any other class is
-//! *passive*: commands only copy it. A *projection* is the core with the passive classes that one rule or one fact reads.
-//! Three things make it enough to continue from an arrangement only if one of its projections is new:
+//! *passive*: commands only copy it. A *projection* is the core with the passive classes that one fact, or one
+//! [claim](super::claims) of a rule, reads. Three things make it enough to continue from an arrangement only if one of
+//! its projections is new:
 //!
 //! 1. The core of a world and of an input decides the outcome, and the next core.
 //! 2. A projection of them decides the same projection of the next world, because values never leave their class.
-//! 3. One projection decides the value of each rule and of each fact.
+//! 3. One projection decides the value of each claim and of each fact.
 //!
 //! So by induction on its path, each projection of a reachable world is reached, and after as few steps.
 //!

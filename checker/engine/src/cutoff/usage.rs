@@ -11,6 +11,7 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+use super::claims::claims_of;
 use super::plan::SearchPlan;
 use selvedge_spec::flow::{Flow, FlowScope, FlowVisitor, FlowWalk, Holder, Partition};
 use selvedge_spec::interpret::Value;
@@ -42,7 +43,7 @@ pub(super) struct PlaceUsage<'a> {
     pub(super) tests_presence: PerPlace<bool>,
     /// The places on whose values or presence a command, a view or a built-in rule depends. The facts do not count.
     pub(super) observed: Vec<PlaceId>,
-    /// The same for each declared rule.
+    /// The same for each claim of a declared rule.
     pub(super) observed_by_rules: Vec<Vec<PlaceId>>,
 }
 
@@ -68,8 +69,8 @@ impl<'a> PlaceUsage<'a> {
         };
 
         // These searches decide no liveness rule.
-        for rule in rules.iter().filter(|rule| !matches!(rule.body, RuleBody::Run(_))) {
-            FlowWalk(&mut usage).rule(rule);
+        for claim in rules.iter().filter(|rule| !matches!(rule.body, RuleBody::Run(_))).flat_map(claims_of) {
+            FlowWalk(&mut usage).rule(&claim);
             usage.observed_by_rules.push(std::mem::take(&mut usage.observed));
         }
 

@@ -24,8 +24,10 @@ use selvedge_spec::ir::{Elements, Expr, ListQuery, Literal};
 #[must_use]
 pub fn premise(body: &Expr, holds: bool) -> Expr {
     match (body, holds) {
-        // The author wrote one comparison, so no field is a premise for the others.
-        _ if body.as_record_comparison().is_some() => Expr::Literal(Literal::Bool(true)),
+        // The author wrote one comparison, so no part of it is a premise for the others.
+        _ if body.as_record_comparison().is_some() || compares_optional_values(body) => {
+            Expr::Literal(Literal::Bool(true))
+        }
         (Expr::Implies(condition, conclusion), true) => build::all([(**condition).clone(), premise(conclusion, true)]),
         // `always all x: q` and `never some x: q` claim something of each row, so one row with its premise suffices.
         (Expr::Quantified { all, entity, body }, _) if *all == holds => {
@@ -39,6 +41,19 @@ pub fn premise(body: &Expr, holds: bool) -> Expr {
         (Expr::Any(parts), true) => premise_of_claimed_disjunction(parts),
         (Expr::All(claims) | Expr::Any(claims), _) => premise_of_any(claims, holds),
         _ => Expr::Literal(Literal::Bool(true)),
+    }
+}
+
+/// Returns true for the form into which `a == b` is translated if both are optional: both are absent, or both are
+/// present and equal.
+fn compares_optional_values(condition: &Expr) -> bool {
+    let Expr::Any(cases) = condition else { return false };
+    let [Expr::All(absent), Expr::All(present)] = &cases[..] else { return false };
+    match (&absent[..], &present[..]) {
+        ([Expr::Is(a, false), Expr::Is(b, false)], [Expr::Is(left, true), Expr::Is(right, true), _, ..]) => {
+            (a, b) == (left, right)
+        }
+        _ => false,
     }
 }
 

@@ -8,9 +8,9 @@
 use super::super::{Case, MutantResult, OwnRules, Proof, Survey};
 use super::{OperatorEntry, ResultCounts, by_operator, why};
 use crate::mutants::random_runs::NO_BOUND;
-use selvedge_engine::__private::support::numbers::plural;
+use selvedge_engine::__private::support::numbers::{grouped, plural};
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
+use std::fmt::{Display, Write as _};
 
 /// The maximum number of faults that are listed as missed by the declared rules, unless all are asked for.
 const MAX_MISSED: usize = 20;
@@ -68,10 +68,18 @@ fn quoted(names: &[String]) -> String {
 }
 
 fn write_operators(text: &mut String, survey: &Survey) {
-    let _ = writeln!(text, "  {:<22} {:>7} {:>7} {:>10} {:>8}", "fault", "mutants", "killed", "equivalent", "survived");
+    // Most surveys decide every mutant, and need no column for the others.
+    let has_undecided = ResultCounts::count(&survey.cases).undecided > 0;
+    let last = |cell: &dyn Display| if has_undecided { format!(" {cell:>9}") } else { String::new() };
+    let head = format!("{:<22} {:>7} {:>7} {:>10} {:>8}", "fault", "mutants", "killed", "equivalent", "survived");
+    let _ = writeln!(text, "  {head}{}", last(&"undecided"));
     for OperatorEntry { name: operator, says, counts } in by_operator(survey) {
-        let ResultCounts { planted, killed, equivalent, survived, .. } = counts;
-        let _ = writeln!(text, "  {operator:<22} {planted:>7} {killed:>7} {equivalent:>10} {survived:>8}  {says}");
+        let ResultCounts { planted, killed, equivalent, survived, undecided } = counts;
+        let undecided = last(&undecided);
+        let _ = writeln!(
+            text,
+            "  {operator:<22} {planted:>7} {killed:>7} {equivalent:>10} {survived:>8}{undecided}  {says}"
+        );
     }
     text.push('\n');
 }
@@ -173,7 +181,8 @@ fn summary(survey: &Survey) -> String {
     if planted == 0 {
         return "no mutants: there is nothing to change".to_owned();
     }
-    let undecided = if undecided > 0 { format!(", {undecided} undecided") } else { String::new() };
+    let [killed, equivalent, survived] = [killed, equivalent, survived].map(grouped);
+    let undecided = if undecided > 0 { format!(", {} undecided", grouped(undecided)) } else { String::new() };
     let is_interrupted = survey.cases.iter().any(|case| case.fate == MutantResult::Interrupted);
     let interrupted = if is_interrupted { "; interrupted" } else { "" };
     format!(

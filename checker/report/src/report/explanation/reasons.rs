@@ -9,7 +9,7 @@
 
 use super::decision::{Atom, BoundRow, Situation};
 use super::{Part, Reading, Reason};
-use crate::report::instant_text;
+use crate::report::{instant_text, text_with_unit};
 use selvedge_spec::interpret::{Scope, Value, World, wire};
 use selvedge_spec::ir::{EntityId, Expr, Path, Root, Rows, Slot, StateId, Step, System, Time};
 use selvedge_spec::print::Printer;
@@ -127,7 +127,7 @@ impl<'a> ReasonWriter<'_, 'a> {
             Some(Value::Variant(state)) if path.steps == [Step::Slot(Slot::State)] => {
                 Some(self.system.entity(printer.entity_at(&path.root)?).state(StateId(*state)).name.text.clone())
             }
-            Some(value) => Some(wire::encode_value(self.system, printer.type_of(path)?, value).to_string()),
+            Some(value) => Some(text_with_unit(self.system, printer.type_of(path)?, value)),
         };
         Some(Reading { term: printer.path(path), value })
     }
