@@ -30,13 +30,13 @@ prepare() {
     env "${@:2}" "$root/benches/declaration.sh" "$1" >old.life
     env "${@:2}" version=2 "$root/benches/declaration.sh" "$1" >new.life
     if [[ $1 == machine ]]; then
-        entity=Claim goal="self in S$(grep -oP 'final S\K\d+' old.life)" first=S0
+        entity=Claim goal="self in S$(grep -oP 'final S\K\d+' old.life)" row='state: "S0", amount: 0'
     else
-        entity=Folder0 goal='some row in Folder0: row in Closed' first=Open
+        entity=Folder0 goal='some row in Folder0: row in Closed' row='state: "Open"'
     fi
     sed "\$i reach end: $goal;" old.life >goal.life
     "$selvedge" check goal.life --quiet --rule end --format json >path.json
-    jq --null-input --compact-output "range(1000) | { entity: \"$entity\", row: { id: tostring, state: \"$first\" } }" >rows.jsonl
+    jq --null-input --compact-output "range(1000) | { entity: \"$entity\", row: { id: tostring, $row } }" >rows.jsonl
     "$selvedge" export vectors old.life 2>/dev/null | jq --compact-output '{ id } + .expected' >answers.jsonl
 
     local message
@@ -88,7 +88,7 @@ tasks=(check 'check as HTML' lint fmt doc graph 'export '{sql,openapi,promela,ve
 # Prints the seconds and the mebibytes of $command. A verdict is no failure, but bad usage (2) and a fault of the program (70 and above) are.
 cell() {
     local status=0
-    /usr/bin/time --quiet -f '%U %S %M' -o time timeout --signal KILL --foreground "$limit" "${command[@]}" >out 2>&1 || status=$?
+    /usr/bin/time --quiet -f '%U %S %M' -o time timeout --signal KILL "$limit" "${command[@]}" >out 2>&1 || status=$?
     if ((status == 137)); then
         printf ' over %s |' "$limit"
     elif ((status == 2 || status >= 70)); then
@@ -103,7 +103,7 @@ cell() {
 mkdir -p "$place/crate/src"
 printf '[package]\nname = "sized"\nedition = "2024"\n\n[dependencies]\nselvedge.path = "%s"\n\n[workspace]\n' "$root/runtime" >"$place/crate/Cargo.toml"
 cp Cargo.lock "$place/crate"
-touch "$place/crate/src/lib.rs"
+echo 'pub use selvedge;' >"$place/crate/src/lib.rs"
 export CARGO_TARGET_DIR=$place/target CARGO_INCREMENTAL=0
 cargo check --quiet --manifest-path "$place/crate/Cargo.toml"
 

@@ -19,18 +19,20 @@ export async function fragmentOf(text: string): Promise<string> {
 /** Throws an error with a message for the reader if the fragment has no text. */
 export async function textOf(fragment: string): Promise<string> {
   let size = 0;
-  const limit = new TransformStream<Uint8Array, Uint8Array>({
-    transform(chunk, output) {
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
+  const collector = new WritableStream<Uint8Array<ArrayBuffer>>({
+    write(chunk) {
       size += chunk.length;
-      if (size > MAX_BYTES) output.error();
-      else output.enqueue(chunk);
+      if (size > MAX_BYTES) throw new RangeError();
+      chunks.push(chunk);
     },
   });
 
   try {
     const base64 = fragment.slice(PREFIX.length).replaceAll("-", "+").replaceAll("_", "/");
     const packed = new Blob([Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))]).stream();
-    return await new Response(packed.pipeThrough(new DecompressionStream("gzip")).pipeThrough(limit)).text();
+    await packed.pipeThrough(new DecompressionStream("gzip")).pipeTo(collector);
+    return await new Response(new Blob(chunks)).text();
   } catch {
     if (size > MAX_BYTES) throw new Error("The text of this link exceeds the limit of 1 MiB. Ask for it as a file.");
     throw new Error("This link is damaged; perhaps its end was cut off. Copy all of it, and try again.");

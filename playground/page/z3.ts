@@ -22,7 +22,12 @@ declare function initZ3(options: {
 }): Promise<Z3>;
 
 export async function startZ3(module: WebAssembly.Module): Promise<Z3> {
-  importScripts("z3-built.js");
+  try {
+    importScripts("z3-built.js");
+  } catch (cause) {
+    // Firefox does not name the file.
+    throw new Error("`z3-built.js` did not load", { cause });
+  }
   return new Promise((resolve, reject) => {
     function instantiateWasm(imports: WebAssembly.Imports, receive: Receive): object {
       WebAssembly.instantiate(module, imports)

@@ -401,6 +401,8 @@ for (const file of ["checker.wasm", "worker.js"]) {
     faults.set(`/playground/${file}`, missing);
     assert.equal(await open(PLAYGROUND), "failed");
     assert.match(await page.innerText("#verdicts"), new RegExp(`${file} did not load`));
+    // Firefox reports a missing worker itself, too.
+    errors = errors.filter((error) => !String(error).includes(`${file}” was blocked`));
   });
 }
 
