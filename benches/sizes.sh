@@ -37,7 +37,8 @@ prepare() {
     sed "\$i reach end: $goal;" old.life >goal.life
     "$selvedge" check goal.life --quiet --rule end --format json >path.json
     jq --null-input --compact-output "range(1000) | { entity: \"$entity\", row: { id: tostring, $row } }" >rows.jsonl
-    "$selvedge" export vectors old.life 2>/dev/null | jq --compact-output '{ id } + .expected' >answers.jsonl
+    echo '{"protocol":1}' >answers.jsonl
+    "$selvedge" export vectors old.life 2>/dev/null | jq --compact-output '{ id } + .expected' >>answers.jsonl
 
     local message
     for message in \
@@ -85,13 +86,13 @@ task() {
 }
 tasks=(check 'check as HTML' lint fmt doc graph 'export '{sql,openapi,promela,vectors} replay trace conform diff migrate mutants explore lsp macro)
 
-# Prints the seconds and the mebibytes of $command. A verdict is no failure, but bad usage (2) and a fault of the program (70 and above) are.
+# Prints the seconds and the mebibytes of $command. Every declaration is right, so it may only end as incomplete (4), or succeed.
 cell() {
     local status=0
     /usr/bin/time --quiet -f '%U %S %M' -o time timeout --signal KILL "$limit" "${command[@]}" >out 2>&1 || status=$?
     if ((status == 137)); then
         printf ' over %s |' "$limit"
-    elif ((status == 2 || status >= 70)); then
+    elif ((status != 0 && status != 4)); then
         echo "error: \`${command[*]}\` has failed with the exit code $status:" >&2
         tail -n 20 out >&2
         exit 1
