@@ -86,13 +86,14 @@ task() {
 }
 tasks=(check 'check as HTML' lint fmt doc graph 'export '{sql,openapi,promela,vectors} replay trace conform diff migrate mutants explore lsp macro)
 
-# Prints the seconds and the mebibytes of $command. Every declaration is right, so it may only end as incomplete (4), or succeed.
+# Prints the seconds and the mebibytes of $command. Every declaration is right, so it must succeed or be incomplete (4). Only `diff` has
+# something to object to.
 cell() {
     local status=0
     /usr/bin/time --quiet -f '%U %S %M' -o time timeout --signal KILL "$limit" "${command[@]}" >out 2>&1 || status=$?
     if ((status == 137)); then
         printf ' over %s |' "$limit"
-    elif ((status != 0 && status != 4)); then
+    elif [[ $status != [04] && $name$status != diff1 ]]; then
         echo "error: \`${command[*]}\` has failed with the exit code $status:" >&2
         tail -n 20 out >&2
         exit 1
