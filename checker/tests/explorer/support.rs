@@ -25,6 +25,8 @@ pub(crate) struct Explorer {
 impl Explorer {
     pub(crate) fn start(arguments: &[&str]) -> Self {
         let mut command = selvedge(ROOT.as_ref(), &["explore", "--port", "0"]);
+        // The pages are then the same whether or not Z3 is installed.
+        command.env("PATH", "/no-programs");
         let mut child = Running::start(command.args(arguments).stdout(Stdio::piped()));
         let mut line = String::new();
         BufReader::new(child.stdout.take().expect("stdout is piped")).read_line(&mut line).expect("it says a line");

@@ -55,6 +55,7 @@ fn mutants_fail_if_the_unchanged_declaration_breaks_a_rule_beyond_its_bound() {
 
 #[test]
 fn mutants_tell_what_the_declared_rules_miss() {
+    need!(Z3);
     let guarded = HOTEL.replace("came when absent", "came when absent && !(some g in Guest: g.room == input.room)");
     for bound in ["", "bound two { Guest: 2; }"] {
         for (rule, list) in [(PRIVATE, "found"), ("", "missed")] {
@@ -68,6 +69,7 @@ fn mutants_tell_what_the_declared_rules_miss() {
 
 #[test]
 fn the_declared_rules_find_a_mutant_by_any_method_unless_an_option_excludes_it() {
+    need!(Z3);
     need!(Z3);
     let finds = |text: &str, options: &[&str], mutant: &str| {
         let ran = run_on(text, "mutants", &[options, &["--format", "json"]].concat());
