@@ -26,7 +26,7 @@ pub(super) fn path_section(report: &Report, path: &[StepReport], title: &str, en
     let parts = abridged(path);
     let mut out = String::from("<div class=\"story\">\n");
     out.push_str(&sequence::diagram(path, &parts, title, Some(ending)));
-    out.push_str("<div class=\"told\">\n<ol class=\"steps\">\n");
+    out.push_str("<div class=\"step-list\">\n<ol class=\"steps\">\n");
 
     // The remarks that interrupt the list before the next step. The last part is always a step.
     let mut remarks = String::new();
