@@ -136,6 +136,12 @@ test("at the limit of steps, the page counts its worlds and gives the command's 
   assert.doesNotMatch(await page.innerText("#verdicts"), /(?<!selvedge check )--[a-z]/);
 });
 
+test("at the limit of memory, the page says what fills it", async () => {
+  await page.goto(linkTo(readFileSync("playground/tests/limits/memory.life")));
+  assert.equal(await status(page), "incomplete");
+  assert.match(await page.innerText("#verdicts"), /do not fit into the memory.*Log\.entries/);
+});
+
 for (const width of [1280, 400]) {
   test(`at ${width} pixels, no panel is wider than the page`, async () => {
     await page.setViewportSize({ width, height: 800 });

@@ -19,6 +19,9 @@ use std::time::Duration;
 const LIMITS: Limits =
     Limits { depth: None, worlds: None, time: Some(Duration::from_secs(20)), bytes: Some(512 << 20), fail_fast: false };
 
+/// The steps for the check of a derived bound. Its worlds multiply with each field, and the plain check looks further.
+const DERIVED_STEPS: usize = 300_000;
+
 /// The time for which the first page waits for these checks.
 const PATIENCE: Duration = Duration::from_secs(2);
 
@@ -78,7 +81,10 @@ impl Version {
         let bounded = self.bounded.clone();
         let session = Arc::clone(&self.session);
         let plain = Options { limits: LIMITS, threads: Some(1), watch: Arc::clone(&self.watch), ..Default::default() };
-        let in_bound = Options { bound: Some(session.bound.clone()), ..plain.clone() };
+        let mut in_bound = Options { bound: Some(session.bound.clone()), ..plain.clone() };
+        if session.is_bound_derived {
+            in_bound.limits.worlds = Some(DERIVED_STEPS / session.input.commands.len().max(1));
+        }
 
         let (end, ended) = mpsc::channel::<()>();
         thread::spawn(move || {

@@ -20,7 +20,7 @@ pub(crate) struct WebSession {
     pub(super) declaration: Declaration,
     pub(crate) bound: String,
     pub(crate) is_bound_derived: bool,
-    pub(super) input: SessionInput,
+    pub(crate) input: SessionInput,
     pub(super) rules: Vec<RuleInfo>,
     pub(super) exploration: Box<dyn DynSession>,
     /// `None` if the system is not checked while it is explored.

@@ -29,6 +29,14 @@ fn the_arrangements_grow_with_the_number_of_fields_and_not_with_their_combinatio
 }
 
 #[test]
+fn a_command_without_an_effect_is_not_repeated_for_each_field() {
+    let others: Vec<_> = (0..100).map(|i| format!("open{i}: Draft -> Open;")).collect();
+    let steps = |text: &str| without_solver(text).steps;
+    let more = steps(&form(30).replace("open: Draft -> Open;", &others.join(" "))) - steps(&form(30));
+    assert!(more <= 10 * 100, "{more}");
+}
+
+#[test]
 fn so_do_those_of_one_rule_that_joins_a_claim_about_each_field() {
     let claims: Vec<_> = (0..30).map(|i| format!("(self.f{i} is some implies self in Open)")).collect();
     let joined = format!("{} always joined: {}; }}", form(30).trim_end_matches('}'), claims.join(" && "));
@@ -45,6 +53,20 @@ fn a_comparison_of_two_optional_fields_adds_no_premise() {
             always different: self in Shut implies self.a != self.b; }",
     );
     assert!(is_proved(&report, "same") && is_proved(&report, "different"), "{}", shown(&report));
+}
+
+/// `Touch` changes nothing, and is first executed while `flag` is absent.
+#[test]
+fn a_rule_about_steps_sees_a_step_without_an_effect_for_each_value_of_a_field() {
+    let report = without_solver(
+        "context c {
+            entity E { key id: Int; flag: Bool?; states initial final Open; }
+            command Put(id: Int, flag: Bool) on E[id] { made when absent => create; put otherwise => set { flag }; }
+            command Touch(id: Int) on E[id] { kept otherwise => keep; }
+            never touched: every step of E by Touch: before is some && before.flag == true;
+        }",
+    );
+    assert_eq!(rule(&report, "touched").path.as_deref().map(<[_]>::len), Some(3), "{}", shown(&report));
 }
 
 #[test]

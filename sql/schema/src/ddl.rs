@@ -172,8 +172,8 @@ pub(crate) fn checks(table: &Table<'_>, dialect: Dialect) -> Vec<(String, String
             && !table.is_mapped()
             && matches!(part, Condition::Present(place) if place.path.is_empty() && table.field(&place.column).is_some_and(|it| !it.optional))
     };
-    let checks = table.requirements().into_iter().filter_map(|it| {
-        let condition = Condition::all(it.condition.conjuncts().into_iter().filter(|part| !is_not_null(part)));
+    let checks = table.requirements().iter().filter_map(|it| {
+        let condition = Condition::all(it.condition.clone().conjuncts().into_iter().filter(|part| !is_not_null(part)));
         // `CHECK` alone accepts NULL.
         let sql = format!("CONSTRAINT {} CHECK (({}) IS TRUE)", name(&it.name), table.sql(&condition, dialect)?);
         Some((name(&it.name), sql))

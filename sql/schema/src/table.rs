@@ -24,7 +24,8 @@ pub(crate) struct Table<'a> {
     pub(crate) name: String,
     /// The storage of the key, the state and the fields.
     pub(crate) columns: Vec<StoredColumn>,
-    /// The result of the method of this name.
+    /// The results of the methods of these names.
+    pub(crate) requirements: OnceCell<Vec<Requirement>>,
     pub(crate) legal: OnceCell<Condition>,
 }
 
@@ -49,6 +50,7 @@ pub(crate) fn tables(system: &System) -> Result<Vec<Table<'_>>, Unexportable> {
             entity,
             name: storage::table_name(entity),
             columns,
+            requirements: OnceCell::new(),
             legal: OnceCell::new(),
         };
         claim(&mut names, &table.name, entity.name.to_string(), "rename the entity")?;
@@ -157,11 +159,15 @@ impl<'a> Table<'a> {
     }
 
     pub(crate) fn legal(&self) -> &Condition {
-        self.legal.get_or_init(|| Condition::all(self.requirements().into_iter().map(|it| it.condition)))
+        self.legal.get_or_init(|| Condition::all(self.requirements().iter().map(|it| it.condition.clone())))
     }
 
     /// One requirement for the list of states, each column, each state, and each rule about one row.
-    pub(crate) fn requirements(&self) -> Vec<Requirement> {
+    pub(crate) fn requirements(&self) -> &[Requirement] {
+        self.requirements.get_or_init(|| self.derive_requirements())
+    }
+
+    fn derive_requirements(&self) -> Vec<Requirement> {
         let printer = Printer::new(self.system).on(self.id);
         let mut all = Vec::new();
         let mut add = |name, words, condition| all.push(Requirement { name, words, condition });

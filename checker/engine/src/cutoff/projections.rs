@@ -14,6 +14,9 @@
 //!
 //! So by induction on its path, each projection of a reachable world is reached, and after as few steps.
 //!
+//! By the first, a command that has no effect in one arrangement has none in any with that core. Only a declared rule
+//! about steps could tell these steps apart, so a search without one takes them once for each core.
+//!
 //! The first two are known only of the interpreter. In a test of generated code, all classes that are read form the core.
 
 use super::arrangement::FlatRow;
@@ -79,22 +82,30 @@ impl ArrangementProjections {
     }
 }
 
-/// The projections that a search has reached: for each core, the index of a projection with its further values.
+/// A core, numbered in the order of discovery.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) struct CoreId(usize);
+
+/// The projections that a search has reached.
 #[derive(Default)]
-pub(super) struct KnownProjections(Map<Vec<FlatRow>, Set<(usize, FlatValues)>>);
+pub(super) struct KnownProjections {
+    cores: Map<Vec<FlatRow>, CoreId>,
+    /// A core, the index of a projection, and its further values.
+    projections: Set<(CoreId, usize, FlatValues)>,
+}
 
 impl KnownProjections {
-    /// Adds the projections of a representative with this core. Returns true if any of them is new.
+    /// Adds the projections of a representative with this core. Returns the ID of the core if any of them is new.
     pub(super) fn insert(
         &mut self,
         places: &ValuePlaces<'_>,
         projections: &ArrangementProjections,
         core: Vec<FlatRow>,
         rows: &[FlatRow],
-    ) -> bool {
-        let cores = self.0.len();
-        let known = self.0.entry(core).or_default();
-        let mut is_new = false;
+    ) -> Option<CoreId> {
+        let unused = CoreId(self.cores.len());
+        let core = *self.cores.entry(core).or_insert(unused);
+        let mut is_new = core == unused;
         for (index, projection) in projections.all.iter().enumerate() {
             let mut values = Vec::new();
             for row in rows {
@@ -102,8 +113,8 @@ impl KnownProjections {
                 let stored = projection.iter().filter(|place| fields.contains(**place));
                 values.extend(stored.map(|place| row.values[place.offset_from(fields.start)].clone()));
             }
-            is_new |= !values.is_empty() && known.insert((index, values));
+            is_new |= !values.is_empty() && self.projections.insert((core, index, values));
         }
-        is_new || self.0.len() > cores
+        is_new.then_some(core)
     }
 }

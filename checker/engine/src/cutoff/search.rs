@@ -16,14 +16,15 @@ use super::basis::{Basis, copy_as_basis};
 use super::chains::NarrowGap;
 use super::classes::ValueClasses;
 use super::plan::{PlannedRule, SearchPlan, SearchSubject};
-use super::projections::KnownProjections;
+use super::projections::{CoreId, KnownProjections};
 use super::step_limits::{CauseOfGivingUp, CutoffProgress, StepLimits};
 use crate::evidence::Evidence;
 use crate::limits::Stop;
 use crate::rules::RuleId;
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, StateGraph, SystemState, WorldId};
+use crate::support::fast_map::{Map, Set};
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem};
+use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, OutcomeId, RuleBody};
 use selvedge_spec::places::FlatValues;
 use std::sync::Arc;
 
@@ -31,6 +32,7 @@ use std::sync::Arc;
 pub(super) struct ReachedArrangement {
     /// The rows of the representative.
     pub(super) rows: Vec<FlatRow>,
+    core: CoreId,
     pub(super) depth: u32,
     pub(super) reached_by: ReachedBy,
     /// The replacements that turned the world after the last step into the representative.
@@ -85,6 +87,14 @@ enum StepResult {
     Failed,
 }
 
+/// All steps from a representative.
+struct StepsFromArrangement {
+    graph: StateGraph,
+    results: Vec<StepResult>,
+    /// The commands that failed, changed a row or emitted an event, with some input.
+    effective: Set<CommandId>,
+}
+
 /// The ID of the world from which a graph of single steps starts.
 const START: WorldId = 0;
 
@@ -102,6 +112,8 @@ pub(super) struct ArrangementSearch<'s, 'a> {
     /// The number of expanded arrangements.
     expanded: usize,
     known: KnownProjections,
+    /// For a core, the only commands that its further arrangements need (`projections.rs`).
+    effective: Map<CoreId, Set<CommandId>>,
     /// An estimate of the memory of `reached` and `known`.
     bytes: usize,
 }
@@ -122,6 +134,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             reached: Vec::new(),
             expanded: 0,
             known: KnownProjections::default(),
+            effective: Map::default(),
             bytes: 0,
         }
     }
@@ -187,8 +200,8 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
                 break;
             }
             let rows = self.reached[index].rows.clone();
-            let (graph, _) = self.execute(&rows, None, &[]).map_err(SearchStop::StepFailed)?;
-            self.record(index, &graph, &[], rules)?;
+            let steps = self.execute(&rows, None, &[]).map_err(SearchStop::StepFailed)?;
+            self.record(index, &steps.graph, &[], rules)?;
         }
         Ok(())
     }
@@ -211,8 +224,10 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         let leaves_samples = self.leaves_samples(&rows);
         let classes = self.classes;
         let renamed = classes.normalise(&mut rows);
-        if !leaves_samples && self.known.insert(classes.places, &classes.projections, classes.core(&rows), &rows) {
-            let arrangement = ReachedArrangement { rows, depth, reached_by: reached_by(), renamed };
+        if !leaves_samples
+            && let Some(core) = self.known.insert(classes.places, &classes.projections, classes.core(&rows), &rows)
+        {
+            let arrangement = ReachedArrangement { rows, core, depth, reached_by: reached_by(), renamed };
             self.bytes += estimated_bytes(&arrangement);
             self.reached.push(arrangement);
             self.evidence.setting.options.watch.found(1, depth);
@@ -237,10 +252,15 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     fn expand(&mut self, index: usize, rules: &[PlannedRule]) -> Result<(), SearchBreak> {
         let rows = self.reached[index].rows.clone();
         let depth = self.reached[index].depth + 1;
-        let inputs = self.inputs(&rows)?;
+        let core = self.reached[index].core;
+        let inputs = self.inputs(&rows, core)?;
         let commands: Vec<_> = inputs.iter().map(|(command, input)| self.classes.nested(*command, input)).collect();
         let basis = Basis::among(self.classes.places, &rows);
-        let (graph, results) = self.execute(&rows, basis.as_ref(), &commands).map_err(SearchStop::StepFailed)?;
+        let StepsFromArrangement { graph, results, effective } =
+            self.execute(&rows, basis.as_ref(), &commands).map_err(SearchStop::StepFailed)?;
+        if self.repeats_only_effective_commands() {
+            self.effective.entry(core).or_insert(effective);
+        }
         self.evidence.ledger.attempt_mut().steps += u128::from(graph.steps);
         self.record(index, &graph, &inputs, rules)?;
 
@@ -264,6 +284,11 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         Ok(())
     }
 
+    fn repeats_only_effective_commands(&self) -> bool {
+        let has_rule_about_steps = self.system.rules.iter().any(|rule| matches!(rule.body, RuleBody::Step(_)));
+        !has_rule_about_steps && !self.classes.projections.all.is_empty()
+    }
+
     /// Takes the steps that put a command in flight, if the rules of the plan read its basis.
     fn issue_on_each_row(&mut self, parent: usize, rows: &[FlatRow], depth: u32) {
         for row in rows {
@@ -275,13 +300,14 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     }
 
     /// Lists the commands to execute in an arrangement, each with its input.
-    fn inputs(&self, rows: &[FlatRow]) -> Result<Vec<(CommandId, FlatValues)>, SearchStop> {
+    fn inputs(&self, rows: &[FlatRow], core: CoreId) -> Result<Vec<(CommandId, FlatValues)>, SearchStop> {
         let stored = self.classes.symbolic_values(rows);
         let mut all = Vec::new();
         for (index, command) in self.system.commands.iter().enumerate() {
             // Faulty code may change these rows by a command that is not declared to touch them.
             let is_needed = self.plan.tests_code() || self.plan.rows[command.entity.0] > 0;
-            if !is_needed {
+            let may_have_effect = self.effective.get(&core).is_none_or(|known| known.contains(&CommandId(index)));
+            if !is_needed || !may_have_effect {
                 continue;
             }
             let Some(inputs) = self.classes.inputs(CommandId(index), &stored) else {
@@ -296,20 +322,25 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         Ok(all)
     }
 
-    /// Returns the graph of all steps from one world, and their results.
+    /// Takes all steps from one world.
     fn execute(
         &mut self,
         rows: &[FlatRow],
         basis: Option<&Basis<'_>>,
         commands: &[(CommandId, Input)],
-    ) -> Result<(StateGraph, Vec<StepResult>), String> {
+    ) -> Result<StepsFromArrangement, String> {
         let world = self.classes.world(rows);
         let (lockstep, before) = self.evidence.executor().start(self.system, self.plan.builtin, commands, &world)?;
 
         let mut results = Vec::new();
+        let mut effective = Set::default();
         for (index, (id, input)) in commands.iter().enumerate() {
             let command = CommandIndex::new(index);
-            match lockstep.step_from(START, &before, Action::send(command, Delivery::AtOnce)) {
+            let successor = lockstep.step_from(START, &before, Action::send(command, Delivery::AtOnce));
+            if successor.as_ref().and_then(|after| after.answer).is_none_or(|answer| self.has_effect(answer)) {
+                effective.insert(*id);
+            }
+            match successor {
                 Some(after) if after.is_new => {
                     results.push(StepResult::NewWorld { command: index, world: after.number });
                 }
@@ -332,7 +363,12 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         }
 
         let (graph, _) = lockstep.finish();
-        Ok((graph, results))
+        Ok(StepsFromArrangement { graph, results, effective })
+    }
+
+    fn has_effect(&self, (command, outcome): (CommandId, OutcomeId)) -> bool {
+        let outcome = self.system.command(command).outcome(outcome);
+        outcome.changes_rows() || !outcome.emits.is_empty()
     }
 }
 

@@ -38,15 +38,18 @@ fn with_revision(source: &str, body: &Html) -> Html {
 
 /// Says how far the checks have come, so that a page without a violation does not pass for a proof.
 fn progress(checks: &Checks) -> String {
+    let plain = checks.plain.get().map(|result| result.as_ref().map(|report| report.verdict));
+    let passes = matches!(plain, Some(Ok(Verdict::Holds)));
     let in_bound = match checks.in_bound.get() {
         None => return "The check of this bound is still running, so a rule may yet turn out violated.".to_owned(),
         Some(Err(error)) => format!("This bound could not be checked: {}.", error.message),
         Some(Ok(report)) => match &report.incomplete {
+            Some(reason) if passes => format!("The check of this bound has not finished: {reason}."),
             Some(reason) => format!("The check of this bound has not finished: {reason}. It may hide a violation."),
             None => format!("The check of this bound has finished, with {}.", plural(report.worlds, "world")),
         },
     };
-    let plain = match checks.plain.get().map(|result| result.as_ref().map(|report| report.verdict)) {
+    let plain = match plain {
         None => "The check beyond it is still running.",
         Some(Ok(Verdict::Holds)) => "`selvedge check` passes.",
         Some(Ok(Verdict::Violated)) => "`selvedge check` fails.",

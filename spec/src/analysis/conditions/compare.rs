@@ -27,7 +27,7 @@ enum Side<'d> {
 }
 
 impl LocalScope<'_> {
-    /// Returns true for the record that stands for a borrowed input, or for a part of one.
+    /// Returns true for a record of the type that stands for a borrowed input or a part of it.
     fn is_borrowed(&self, record: &RecordDecl) -> bool {
         self.system
             .types

@@ -113,7 +113,7 @@ fn violation(
             match solve(&conditions) {
                 Answer::Impossible => {}
                 Answer::Example(model) if !reads_other_rows(&conditions[0]) => {
-                    return Some((requirement.words, Some(model)));
+                    return Some((requirement.words.clone(), Some(model)));
                 }
                 _ => undecided = Some((requirement.words.clone(), None)),
             }

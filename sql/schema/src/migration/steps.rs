@@ -278,7 +278,13 @@ fn expand(mapping: &TableMapping<'_>, offline: bool, dialect: Dialect) -> String
     sql.extend(new.set_columns().difference(&old.set_columns()).map(|column| ddl::create_index(new, column)));
     let moves = if offline { new.moves() } else { overlap_moves(mapping) };
     // Until the second step, rows can be in states that only the old version spells.
-    let mut both = Table { name: new.name.clone(), columns: new.columns.clone(), legal: OnceCell::new(), ..**new };
+    let mut both = Table {
+        name: new.name.clone(),
+        columns: new.columns.clone(),
+        requirements: OnceCell::new(),
+        legal: OnceCell::new(),
+        ..**new
+    };
     both.columns[1].spellings.extend(old.columns[1].spellings.iter().filter(|_| !offline).cloned());
     let [hold_back, _] = old_checks(mapping, dialect);
     sql + &add_checks + &hold_back + &ddl::create_trigger(&both, &moves, dialect)
