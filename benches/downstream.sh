@@ -2,7 +2,7 @@
 # Measures the compile time of a crate that declares a lifecycle, and of crates that implement a pump with `statum` and `smlang`: CPU
 # seconds (user and system) of a clean build, and of a check after a change, both in the default dev profile. Each figure is the
 # minimum of several rounds, because other processes only add time. For the check it also counts the compiler's instructions, which do
-# not depend on other processes. Prints the result and publishes it in docs/internals/performance.md.
+# not depend on other processes. Prints the result and publishes it in benches/RESULTS.md.
 #
 #   benches/downstream.sh [ROUNDS]                                                                               (Debian: valgrind)
 set -euo pipefail

@@ -4,7 +4,7 @@
 #
 #   benches/growth.sh        (Debian: time jq)
 #
-# Publishes the result in docs/internals/performance.md.
+# Publishes the result in benches/RESULTS.md.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source benches/measure.sh

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compares `selvedge-host` with nginx as a proxy. Publishes the result in docs/internals/performance.md.
+# Compares `selvedge-host` with nginx as a proxy. Publishes the result in benches/RESULTS.md.
 #
 #   benches/host.sh        (Debian: nginx-light wrk curl jq)
 set -euo pipefail

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares the throughput of the router of `selvedge-http` with hand-written handlers. Prints the result and publishes it in
-# docs/internals/performance.md. Fails if the router reaches less than 0.9 of them.
+# benches/RESULTS.md. Fails if the router reaches less than 0.9 of them.
 #
 #   benches/http.sh [ROUNDS]                                                                                   (Debian: postgresql)
 set -euo pipefail

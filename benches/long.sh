@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
-# The long forms of the random tests that guard a verdict or stored data. A run that passes at its full size writes its row of
-# docs/internals/testing.md. The output of each run, with its counts of decided and undecided cases, stays in target/long.
+# The long forms of the random tests that guard a verdict or stored data.
+# The output of each run, with its counts of decided and undecided cases, stays in target/long.
 #
-#   benches/long.sh [--percent N] [NAME...]      all runs if none is named; with less than 100 percent, nothing is recorded
+#   benches/long.sh [--percent N] [NAME...]      all runs if none is named, at this part of their size
 #   benches/long.sh --list
 set -euo pipefail
 cd "$(dirname "$0")/.."
-source benches/figures.sh
 
 # Each line is `run NAME FACTOR SUBJECT COMMAND...`. The factor multiplies the size that a test has in CI.
 all_runs() {
@@ -94,6 +93,7 @@ run() {
     local log=$target/long/$name TIMEFORMAT="$name: %0R s; CPU: %0U s user, %0S s system"
     [[ " ${asked[*]} " == *" $name "* ]] || return 0
 
+    echo "$name: $subject"
     # As the condition of an `if`, the command would go on after an error.
     : >"$log"
     set +e
@@ -104,17 +104,7 @@ run() {
     if ((status != 0)); then
         tail -n 40 "$log" >&2
         failed+=("$name")
-    elif ((percent >= 100)); then
-        record "$name" "$subject | $factor | ${SELVEDGE_SEED:-0} | $commit"
     fi
-}
-
-# record NAME CELLS: replaces the row of a run, or adds it. The lock lets several scripts run at once.
-record() {
-    local page=docs/internals/testing.md start="| \`$1\` |"
-    local edit="/^<!-- \/long -->/i $start $2 |"
-    ! grep -q "^$start" "$page" || edit="/^$start/c $start $2 |"
-    flock "$target/long" sed -i "$edit" "$page"
 }
 
 known=$(run() { echo "$1"; } && all_runs)
@@ -133,7 +123,6 @@ read -ra asked <<<"${*:-${known//$'\n'/ }}"
 export CI=1
 shopt -s inherit_errexit
 target=${CARGO_TARGET_DIR:-target}
-commit=$(measured_commit)
 failed=()
 
 cargo test --quiet --workspace --no-run

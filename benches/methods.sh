@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures what each method of the plain check alone decides or saves. It checks checker/tests/corpus, and then once more without
-# each method those designs that got their right verdict with a result of it. Publishes the table in docs/internals/performance.md.
+# each method those designs that got their right verdict with a result of it. Publishes the table in benches/RESULTS.md.
 #
 #   benches/methods.sh [COUNT]      (Debian: z3)   with COUNT, only that many evenly spaced designs for a method that has over twice as many
 #

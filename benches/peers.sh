@@ -9,7 +9,7 @@
 #
 #   benches/peers.sh        (Debian: spin rumur gcc time jq)
 #
-# Publishes the result in docs/internals/performance.md.
+# Publishes the result in benches/RESULTS.md.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source benches/measure.sh spin rumur cc

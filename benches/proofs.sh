@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures `selvedge check` with one thread, Z3 included, on two services. Publishes the result in docs/internals/performance.md.
+# Measures `selvedge check` with one thread, Z3 included, on two services. Publishes the result in benches/RESULTS.md.
 #
 #   benches/proofs.sh        (Debian: time jq z3)
 set -euo pipefail

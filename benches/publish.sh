@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Prints a result from stdin, and writes it to its section of docs/internals/performance.md with the command, the commit and the machine.
+# Prints a result from stdin, and writes it to its section of benches/RESULTS.md with the command, the commit and the machine.
 #
 #   COMMAND | benches/publish.sh SECTION 'COMMAND'
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source benches/figures.sh
-section=$1 command=$2 page=docs/internals/performance.md
+section=$1 command=$2 page=benches/RESULTS.md
 grep -qx "<!-- $section -->" "$page" || { echo "error: $page has no section \`$section\`" >&2; exit 2; }
 place=$(mktemp -d)
 trap 'rm -rf "$place"' EXIT

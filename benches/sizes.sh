@@ -4,7 +4,7 @@
 #
 #   benches/sizes.sh [SECONDS]        the limit for each run; 30 by default        (Debian: curl jq time z3)
 #
-# Publishes the result in docs/internals/performance.md.
+# Publishes the result in benches/RESULTS.md.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source benches/measure.sh curl z3

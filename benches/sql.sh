@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares the throughput of `selvedge-sql` with hand-written statements on a temporary PostgreSQL server. Prints the result and publishes it
-# in docs/internals/performance.md.
+# in benches/RESULTS.md.
 #
 #   benches/sql.sh [ROUNDS]                                                                                    (Debian: postgresql)
 set -euo pipefail

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures transitions a second with criterion. Publishes the result in docs/internals/performance.md.
+# Measures transitions a second with criterion. Publishes the result in benches/RESULTS.md.
 #
 #   benches/throughput.sh        (Debian: time jq)
 set -euo pipefail

@@ -16,11 +16,11 @@ cd "$place"
 
 bare() { env PATH="$place/empty" "$@"; }
 
-# try FOLDER: the command in FOLDER/bin checks LoomAgent, and proves the template of a service
+# try FOLDER: the command in FOLDER/bin checks the three systems, and proves the template of a service
 try() {
     local selvedge=$place/$1/bin/selvedge
     bare "$selvedge" --version
-    bare "$selvedge" check --quiet --bound s loom_agent >report || fail "$1: LoomAgent does not pass: $(<report)"
+    bare "$selvedge" check --quiet loom_agent reconcile worker_deployment >report || fail "$1: the systems do not pass: $(<report)"
 
     bare "$selvedge" init --template service "$1/shop" >/dev/null
     bare "$selvedge" check --quiet "$1/shop/src/lifecycle.life" >report || fail "$1: the service is not proved: $(<report)"

@@ -1,5 +1,5 @@
 //! Counts the CPU instructions of each benchmark task with callgrind. The counts do not depend on the load of the
-//! machine, so CI can limit them. Prints the table of `docs/internals/performance.md`.
+//! machine, so CI can limit them. Prints the table of `benches/RESULTS.md`.
 //!
 //!     cargo bench --package selvedge-benches --bench instructions [-- --check | --write]
 //!

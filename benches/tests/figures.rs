@@ -1,9 +1,8 @@
-//! Checks that the README's figures are those of `docs/internals/performance.md`, and that each section of that page was written
+//! Checks that the README's figures are those of `benches/RESULTS.md`, and that each section of that page was written
 //! by a script or names the missing command.
 
 fn page() -> String {
-    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/internals/performance.md"))
-        .expect("the page is there")
+    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../RESULTS.md")).expect("the page is there")
 }
 
 /// The cells of a table's row.
@@ -11,7 +10,7 @@ fn cells(line: &str) -> Vec<&str> {
     line.split('|').map(str::trim).collect()
 }
 
-/// The ratio in `docs/internals/performance.md`: instructions of the generated code divided by those of the alternative.
+/// The ratio in `benches/RESULTS.md`: instructions of the generated code divided by those of the alternative.
 fn counted(work: &str, alternative: &str) -> Option<String> {
     let mut group = "";
     for line in page().lines() {

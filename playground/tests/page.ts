@@ -429,8 +429,7 @@ test("the search finds each guide by its title, and each guide leads to a whole 
     await page.goto(`${ORIGIN}/docs/guide/${file}`);
     titles.set(file, await page.innerText("main h1"));
     const declarations = page.locator("main code.language-selvedge:not(.fragment), main a[href$='.life.html']");
-    // That guide checks a file against the declaration of the one before it.
-    assert((await declarations.count()) > 0 || file === "history.html", `${file} has no declaration to open`);
+    assert((await declarations.count()) > 0, `${file} has no declaration to open`);
   }
 
   await page.goto(`${ORIGIN}/index.html?search=timer`);

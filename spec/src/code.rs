@@ -12,7 +12,7 @@ macro_rules! codes {
         )*}
 
         impl Code {
-            /// All codes, in the order of the language reference.
+            /// All codes, in the order of `docs/reference/errors.md`.
             pub const ALL: &[Self] = &[$(Self::$variant),*];
 
             /// The code as it is printed and as it is written in `#[allow(...)]`.
@@ -38,9 +38,9 @@ macro_rules! codes {
 
 codes! {
     Syntax = "syntax", false,
-        "The text does not follow the grammar. The message names the expected and the found token. docs/reference/language.md contains the grammar.";
+        "The text does not follow the grammar. The message names the expected and the found token. `docs/reference/language.md` contains the grammar.";
     NestingTooDeep = "nesting_too_deep", false,
-        "Brackets are nested more than 128 deep. The limit prevents a stack overflow in the compiler.";
+        "Brackets are nested more than 128 deep, or a `let` expands to more than 1,000 tokens. The limit prevents a stack overflow in the compiler.";
     UnknownName = "unknown_name", false,
         "The name is not declared. The message suggests a similar name if there is one.";
     DuplicateName = "duplicate_name", false,
@@ -54,7 +54,7 @@ codes! {
     TypeMismatch = "type_mismatch", false,
         "The value has another type than is required here. A newtype is not interchangeable with its base type.";
     OutOfRange = "out_of_range", false,
-        "A computed number may be outside the range of the field that receives it, or may need more than 128 bits. Let an outcome above answer where it is, as the message shows, or compute with newtypes that have a range.";
+        "A computed number may be outside the range of the field or the key that receives it, or may need more than 128 bits. Let an outcome above answer where it is, as the message shows, or compute with newtypes that have a range.";
     RecursiveType = "recursive_type", false,
         "The type contains itself without a list in between, so that it has no finite value. Put a `List` in between.";
     MayBeAbsent = "may_be_absent", false,
@@ -126,7 +126,7 @@ codes! {
     HiddenFieldInReply = "hidden_field_in_reply", true,
         "An event or an error takes its value from a stored field, and no view shows that field to the actor of the command. A service would give it to that caller in the reply. Remove it, show the field in a view, or declare the event `internal`. The `allow` can stand before the field of the event or error, before the whole of it, or before a context that is never served.";
     CommandWithoutActor = "command_without_actor", true,
-        "The command has no `by`, although another command or a view has one. So every caller may send it, even one without a role. Commands with `due` or `from` need none, because no caller can send them. The `allow` can stand before the command, or before a context that is never served.";
+        "The command has no `by`, although another command or a view has one. So every caller may send it, even one without a role. Commands with `due` or `from` need none, because no caller can send them, and their `by` demands none of the others. The `allow` can stand before the command, or before a context that is never served.";
     EndlessEvents = "endless_events", true,
         "Each accepted delivery of an event leads to its own emission again, so the messages never end. Let an outcome of the cycle accept without emitting, or send the next round with a `due`.";
     NoIsolation = "no_isolation", true,

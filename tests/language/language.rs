@@ -1,4 +1,4 @@
-//! Runs the declarations in `docs/reference/language.md` and `docs/reference/rules.md`.
+//! Runs the declarations in `language.md`, `errors.md` and `rules.md` of `docs/reference`.
 //!
 //! A block that opens with ` ```selvedge ` must be a valid declaration. With `refused CODE`, analysing it must give exactly
 //! one problem, with that code. A `fragment` only has to consist of Rust tokens.
@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use std::fs;
 
 const LANGUAGE: &str = include_str!("../../docs/reference/language.md");
+const ERRORS: &str = include_str!("../../docs/reference/errors.md");
 const RULES: &str = include_str!("../../docs/reference/rules.md");
 
 /// A declaration on a page.
@@ -53,7 +54,7 @@ fn run(block: &Block) -> Result<(), String> {
 #[test]
 fn every_declaration_gives_the_marked_result() {
     let mut failures = Vec::new();
-    for (name, page, least) in [("language.md", LANGUAGE, 39), ("rules.md", RULES, 4)] {
+    for (name, page, least) in [("language.md", LANGUAGE, 10), ("errors.md", ERRORS, 39), ("rules.md", RULES, 4)] {
         let blocks = blocks(page);
         assert!(blocks.len() >= least, "docs/reference/{name} has only {} declarations", blocks.len());
         for block in &blocks {
@@ -65,14 +66,23 @@ fn every_declaration_gives_the_marked_result() {
 
 #[test]
 fn every_code_has_a_refused_block() {
-    let blocks = blocks(LANGUAGE);
+    let blocks = blocks(ERRORS);
     let shown: BTreeSet<_> =
         blocks.iter().filter(|block| block.mark[..].starts_with(&["refused"])).map(|block| block.mark[1]).collect();
     // An example with more than 128 brackets would not be readable. The test below covers it.
     let missing =
         Code::ALL.iter().copied().filter(|code| *code != Code::NestingTooDeep && !shown.contains(code.name()));
     let missing: Vec<_> = missing.map(Code::name).collect();
-    assert!(missing.is_empty(), "docs/reference/language.md has no refused block for: {}", missing.join(", "));
+    assert!(missing.is_empty(), "docs/reference/errors.md has no refused block for: {}", missing.join(", "));
+}
+
+#[test]
+fn each_section_about_a_code_begins_with_its_explanation() {
+    for code in Code::ALL {
+        let kind = if code.is_allowable() { "A lint. " } else { "" };
+        let start = format!("## `{code}`\n\n{kind}{}\n", code.page());
+        assert!(ERRORS.contains(&start), "docs/reference/errors.md lacks this:\n{start}");
+    }
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod copies;
 mod layers;
+mod publishing;
 mod release;
 mod style;
 

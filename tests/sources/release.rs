@@ -5,18 +5,18 @@ use selvedge_tests::{Ran, Scratch, command};
 use std::fs::{Permissions, create_dir_all, remove_dir_all, set_permissions};
 use std::os::unix::fs::PermissionsExt;
 
-const PAGE: &str = "docs/internals/testing.md";
+const PAGE: &str = "benches/RESULTS.md";
 
 /// The second run ends with the command in `END`, after it has written its figure.
 const LONG_RUNS: &str = r#"#!/usr/bin/env bash
 [[ $1 != --list ]] || exec printf 'first\nsecond\n'
-echo "$3" >>docs/internals/testing.md
+echo "$3" >>benches/RESULTS.md
 [[ $3 == first ]] || eval "$END"
 "#;
 
 fn repository() -> Scratch {
     let scratch = Scratch::new("release");
-    for folder in [".ci", "benches", "docs/internals"] {
+    for folder in [".ci", "benches"] {
         create_dir_all(scratch.path(folder)).expect("the folder can be made");
     }
     for (name, text) in [

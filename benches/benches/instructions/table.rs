@@ -61,7 +61,7 @@ fn ratio(own: u64, theirs: u64) -> f64 {
 }
 
 fn place() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../docs/internals/performance.md")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("RESULTS.md")
 }
 
 /// The marks around the table in the committed page.
@@ -69,9 +69,9 @@ const MARKS: [&str; 2] = ["<!-- instructions -->\n", "<!-- /instructions -->"];
 
 /// Splits the committed page into the text before the table, the table, and the text after it.
 fn page() -> Result<[String; 3], String> {
-    let text = fs::read_to_string(place()).map_err(|error| format!("docs/internals/performance.md: {error}"))?;
+    let text = fs::read_to_string(place()).map_err(|error| format!("benches/RESULTS.md: {error}"))?;
     let parts = text.split_once(MARKS[0]).and_then(|(before, rest)| Some((before, rest.split_once(MARKS[1])?)));
-    let (before, (table, after)) = parts.ok_or("docs/internals/performance.md has no marks for the table")?;
+    let (before, (table, after)) = parts.ok_or("benches/RESULTS.md has no marks for the table")?;
     Ok([before, table, after].map(str::to_owned))
 }
 
@@ -79,7 +79,7 @@ fn page() -> Result<[String; 3], String> {
 pub(crate) fn write(table: &Table) -> Result<(), String> {
     let [before, _, after] = page()?;
     let text = format!("{before}{}{table}{}{after}", MARKS[0], MARKS[1]);
-    fs::write(place(), text).map_err(|error| format!("docs/internals/performance.md: {error}"))
+    fs::write(place(), text).map_err(|error| format!("benches/RESULTS.md: {error}"))
 }
 
 /// Compares the counts with the committed table.
@@ -89,13 +89,13 @@ pub(crate) fn check(table: &Table) -> Result<(), String> {
     let counted = table.ratios();
     print!("{table}");
     if !committed.keys().eq(counted.keys()) {
-        return Err("docs/internals/performance.md is about other tasks: run with `--write`".to_owned());
+        return Err("benches/RESULTS.md is about other tasks: run with `--write`".to_owned());
     }
     let worse = counted.iter().filter(|(work, ratio)| **ratio > committed[*work] * TOLERANCE);
     let worse: Vec<_> = worse
         .map(|((group, name), ratio)| {
             let before = committed[&(group.clone(), name.clone())];
-            format!("{group}: {ratio:.2} times {name}, and {before:.2} times in docs/internals/performance.md")
+            format!("{group}: {ratio:.2} times {name}, and {before:.2} times in benches/RESULTS.md")
         })
         .collect();
     if worse.is_empty() { Ok(()) } else { Err(worse.join("\n")) }

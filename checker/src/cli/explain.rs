@@ -150,7 +150,7 @@ impl ExampleHazard {
             parts.push(self.shortest_path(bound, targets, style)?);
         }
         parts.extend(cause.map(|cause| cause.text(name, style)));
-        parts.push("docs/reference/hazards.md has its consequence and what can be done.\n".to_owned());
+        parts.push("model/hazards.md has its consequence and what can be done.\n".to_owned());
         Ok(parts.join("\n"))
     }
 

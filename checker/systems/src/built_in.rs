@@ -31,7 +31,7 @@ const fn loom_agent() -> Example {
             causes: causes::LOOM_AGENT,
         },
         main_bounds: &["s", "t", "late", "times"],
-        // It is the example of stateright: see `docs/reference/loom-agent.md`.
+        // It is the example of stateright: see `docs/reference/checking.md`.
         main_engine: EngineChoice::Stateright,
         group: Some(loom_agent::GROUP),
         stored_path: None,

@@ -72,7 +72,7 @@ fn a_saved_path_is_replayed_despite_lints() {
 /// The reference has a declaration for each code.
 #[test]
 fn each_lint_is_ignored_and_no_error() {
-    let reference = std::fs::read_to_string(format!("{ROOT}/docs/reference/language.md")).expect("the page exists");
+    let reference = std::fs::read_to_string(format!("{ROOT}/docs/reference/errors.md")).expect("the page exists");
     let mut ignored = Vec::new();
     for block in reference.split("```selvedge refused ").skip(1) {
         let (text, _) = block.split_once('\n').and_then(|(_, rest)| rest.split_once("```")).expect("a block");

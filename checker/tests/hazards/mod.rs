@@ -10,7 +10,7 @@ use selvedge_report::verdict::Verdict;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-const PAGE: &str = include_str!("../../../docs/reference/hazards.md");
+const PAGE: &str = include_str!("../../../model/hazards.md");
 const CHANGES: &str = include_str!("changes.txt");
 
 /// The hazards of the main job, each with the length of its shortest path.
@@ -38,7 +38,7 @@ fn causes() -> Vec<(Vec<String>, String)> {
 #[test]
 fn the_manual_has_the_causes_of_the_main_job() {
     let causes = causes();
-    let count = WHOLE_CHECK.0.out.lines().find_map(|line| line.strip_suffix(" See docs/reference/hazards.md."));
+    let count = WHOLE_CHECK.0.out.lines().find_map(|line| line.strip_suffix(" See model/hazards.md."));
     let count = count.expect("the causes are counted");
     assert!(count.starts_with(&format!("{} causes: ", causes.len())) && PAGE.contains(count), "{count}");
 

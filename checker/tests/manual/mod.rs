@@ -129,3 +129,12 @@ fn the_start_and_the_guide_are_short() {
     }
     assert!(total <= 17_000, "{total} words");
 }
+
+#[test]
+fn only_the_changelog_speaks_of_earlier_releases() {
+    for page in Page::manual().iter().filter(|page| page.name != "CONTRIBUTING.md") {
+        for words in ["earlier release", "previous release", "release of 0.", "version 0.", "CHANGELOG.md#"] {
+            assert!(!page.text.contains(words), "{} has {words:?}", page.name);
+        }
+    }
+}

@@ -23,17 +23,18 @@ impl Page {
         Self { name: name.to_owned(), text }
     }
 
-    /// The README, CONTRIBUTING, the pages in `docs/` and those of the daemons.
+    /// The README, CONTRIBUTING, the pages in `docs/` and those of the example systems.
     pub(crate) fn manual() -> Vec<Self> {
         let of_manual = |page: &Self| page.is_topic() || page.name == "README.md" || page.name == "CONTRIBUTING.md";
         Self::all().into_iter().filter(of_manual).collect()
     }
 
-    /// Returns true for a page in `docs/`, and for the page of a daemon, which is named after its folder.
+    /// Returns true for a page in `docs/` or `model/`, and for the page of a daemon, which is named after its folder.
     pub(crate) fn is_topic(&self) -> bool {
         let path = Path::new(&self.name);
         let folder = path.parent().and_then(Path::file_name);
-        path.starts_with("docs") || (path.starts_with("daemons") && path.file_stem() == folder)
+        let is_about_examples = path.starts_with("model") && !path.ends_with("README.md");
+        path.starts_with("docs") || is_about_examples || (path.starts_with("daemons") && path.file_stem() == folder)
     }
 
     /// Every Markdown file except test results.
@@ -49,7 +50,8 @@ impl Page {
 
     /// Returns true if a test of another crate runs all examples of this page.
     pub(crate) fn has_own_test(&self) -> bool {
-        let others = ["daemons/", "docs/reference/generated-api.md", "docs/reference/language.md"];
+        let others =
+            ["daemons/", "docs/reference/errors.md", "docs/reference/generated-api.md", "docs/reference/language.md"];
         others.iter().any(|path| self.name.starts_with(path))
     }
 

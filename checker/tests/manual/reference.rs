@@ -113,7 +113,11 @@ fn values(arg: &Arg, takes_value: bool) -> String {
         .iter()
         .filter(|value| takes_value && !value.is_hide_set() && !arg.is_hide_possible_values_set())
         .map(|value| {
-            let help = value.get_help().map(|help| format!(" ({help})")).unwrap_or_default();
+            let help = match value.get_help() {
+                // The page of each command describes its formats.
+                Some(help) if arg.get_long() != Some("format") => format!(" ({help})"),
+                _ => String::new(),
+            };
             format!("`{}`{help}", value.get_name())
         })
         .collect();

@@ -1,4 +1,4 @@
-//! The assumptions of `selvedge migrate`, as `docs/internals/soundness.md` lists them. `pairs.txt` describes its own format.
+//! The assumptions of `selvedge migrate`, as `checker/SOUNDNESS.md` lists them. `pairs.txt` describes its own format.
 
 use super::runs::with_short_runs;
 use super::{judge, options, printed, versions};

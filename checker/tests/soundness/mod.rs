@@ -1,4 +1,4 @@
-//! The assumptions of the reductions and of the static analysis, as `docs/internals/soundness.md` lists them.
+//! The assumptions of the reductions and of the static analysis, as `checker/SOUNDNESS.md` lists them.
 //!
 //! In `pairs.txt`, `«broken¦kept»` marks the one detail in which two declarations differ. A title begins with the
 //! reduction that only the second allows, with the code of the error that refuses the first, or with `verdict` if the
@@ -70,7 +70,7 @@ fn each_assumption_is_made_only_where_it_is_true() {
 #[test]
 fn the_page_names_code_and_pairs_that_exist() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    let page = std::fs::read_to_string(root.join("docs/internals/soundness.md")).expect("the page exists");
+    let page = std::fs::read_to_string(root.join("checker/SOUNDNESS.md")).expect("the page exists");
     let own = pairs(PAIRS).map(|(title, _)| title.split_once(": ").expect("a title begins with its kind").1);
     let migrations = std::fs::read_to_string(root.join("checker/tests/migrations/pairs.txt")).expect("the file exists");
     let own: Vec<&str> = own.chain(pairs(&migrations).skip(1).map(|(title, _)| title)).collect();

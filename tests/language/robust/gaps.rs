@@ -7,7 +7,8 @@ use proc_macro2::{Delimiter, TokenStream, TokenTree};
 use selvedge_spec::source;
 use std::ops::Range;
 
-const REFERENCE: &str = include_str!("../../../docs/reference/language.md");
+const REFERENCE: &str =
+    concat!(include_str!("../../../docs/reference/language.md"), include_str!("../../../docs/reference/errors.md"));
 
 /// The declarations of the language reference.
 fn shown() -> impl Iterator<Item = &'static str> {

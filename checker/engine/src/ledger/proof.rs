@@ -1,4 +1,4 @@
-//! The kinds of proof. `docs/internals/soundness.md` lists what each assumes.
+//! The kinds of proof. `checker/SOUNDNESS.md` lists what each assumes.
 
 use selvedge_spec::ir::{CommandId, EntityId};
 use std::collections::BTreeSet;

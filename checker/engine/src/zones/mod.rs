@@ -44,7 +44,7 @@
 //! The result is a *real run* once it has been executed, on the system under check and on the interpreter. Only that
 //! counts. If there is no such run, the search is repeated more precisely, and in the end the rule is incomplete.
 //!
-//! `docs/internals/soundness.md` lists the assumptions.
+//! `checker/SOUNDNESS.md` lists the assumptions.
 //!
 //! # Modules
 //!

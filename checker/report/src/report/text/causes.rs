@@ -93,6 +93,6 @@ impl Page {
         let ours = all.len() - documents - gaps;
 
         let counts = format!("{documents} in the documents, {} that we filled, {ours} ours", plural(gaps, "gap"));
-        self.line(0, &format!("{}: {counts}. See docs/reference/hazards.md.", plural(all.len(), "cause")));
+        self.line(0, &format!("{}: {counts}. See model/hazards.md.", plural(all.len(), "cause")));
     }
 }

@@ -10,7 +10,7 @@ use selvedge_reconcile::{DesiredState, Volume, WorkloadSpec};
 type Workload = (&'static str, &'static str, i32);
 
 /// A name for reports, and the workloads of a host in order. A duplicate name is a user's error that the agent has to
-/// handle (RD-8 in `docs/reference/hazards.md`).
+/// handle (RD-8 in `model/hazards.md`).
 type DesiredHost = (&'static str, &'static [Workload]);
 
 const ONE: DesiredHost = ("one replica", &[("w", "a", 1), ("u", "a", 0)]);
