@@ -42,12 +42,12 @@ pub fn parse_row_condition(declaration: TokenStream, entity: &str, text: &str) -
 }
 
 /// Parses a condition over worlds with the constants of a declaration, and resolves it in a system. That can have
-/// entities with names such as `emitted Paid`.
+/// entities with names such as `emitted Paid` and `pending Confirm`.
 ///
 /// # Errors
 /// Returns the first problem.
 pub fn parse_lemma(declaration: TokenStream, system: &System, text: &str) -> Result<Expr, String> {
-    let condition = with_joined_names(source::tokens(text).map_err(|error| error.message)?);
+    let condition = with_joined_names(source::tokens(text).map_err(|error| error.message)?, system);
     if has_semicolon(&condition) {
         return Err("expected the end of the line after `;`".to_owned());
     }
@@ -86,18 +86,28 @@ fn two_readings(declaration: TokenStream, condition: TokenStream, system: &Syste
     problems.filter(|problem| problem.code == Code::TwoReadings).collect()
 }
 
-/// Replaces `in emitted Paid` by `in emitted_Paid`.
-fn with_joined_names(tokens: TokenStream) -> TokenStream {
+/// Replaces `in emitted Paid` by `in emitted_Paid`, and `pending Confirm` by `pending_Confirm`.
+fn with_joined_names(tokens: TokenStream, system: &System) -> TokenStream {
+    let plain = |name: &Ident| name.to_string().trim_start_matches("r#").to_owned();
+    let join = |first: &Ident, name: &Ident| Ident::new(&format!("{first}_{}", plain(name)), name.span());
+    // A row can be called `pending` too.
+    let has_flags = |command: &Ident| {
+        system.entities.iter().filter_map(|it| it.pending_for).any(|id| system.command(id).name.text == plain(command))
+    };
+
     let mut joined: Vec<TokenTree> = Vec::new();
     for token in tokens {
         match (&mut joined[..], token) {
             ([.., TokenTree::Ident(first), TokenTree::Ident(second)], TokenTree::Ident(event))
                 if first == "in" && second == "emitted" =>
             {
-                *second = Ident::new(&format!("emitted_{}", event.to_string().trim_start_matches("r#")), event.span());
+                *second = join(second, &event);
+            }
+            ([.., TokenTree::Ident(first)], TokenTree::Ident(command)) if first == "pending" && has_flags(&command) => {
+                *first = join(first, &command);
             }
             (_, TokenTree::Group(group)) => {
-                joined.push(Group::new(group.delimiter(), with_joined_names(group.stream())).into());
+                joined.push(Group::new(group.delimiter(), with_joined_names(group.stream(), system)).into());
             }
             (_, token) => joined.push(token),
         }

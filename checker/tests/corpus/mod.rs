@@ -239,6 +239,13 @@ fn invariants_that_join_several_commands_can_be_kept() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
+fn invariants_about_pending_messages_can_be_kept() {
+    need!(Z3);
+    assert_invariants_can_be_kept(&["capture"]);
+}
+
+#[test]
 #[ignore = "slow: needs several rounds of inference"]
 fn nonlinear_invariants_are_valid_rules_for_durations_and_for_wide_numbers() {
     need!(Z3);

@@ -3,6 +3,7 @@
 use super::planned;
 use crate::unbounded::support::{declared, shown};
 use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::__private::unbounded::proof_file_problems;
 use selvedge_engine::{CheckPlan, Options};
 use selvedge_report::declaration::with_proof_text;
 use selvedge_report::report::{Extent, Report};
@@ -49,12 +50,14 @@ pub(crate) fn assert_nothing_lost(added: &str, plain: &Report, other: &Report) {
     assert!(is_kept, "{added} loses something: {text}\n{}\n{}", shown(plain), shown(other));
 }
 
-/// Checks a text, and returns the report with the proof file that the check writes.
+/// Checks a text, and returns the report with the proof file that the check writes. Each line of that must be readable.
 pub(crate) fn with_kept_proofs(text: &str, options: &Options) -> (Report, String) {
     let kept = RefCell::new(String::new());
     let keeper = |text: &str| text.clone_into(&mut kept.borrow_mut());
     let report = CheckPlan::new().keeping_proofs(&keeper).check_interpreted(&declared(text), options);
-    (report.expect("it can be checked"), kept.take())
+    let proof_file = kept.take();
+    assert_eq!(proof_file_problems(&with_proof_text(declared(text), &proof_file)), [""; 0], "{text}\n{proof_file}");
+    (report.expect("it can be checked"), proof_file)
 }
 
 /// Asserts the laws for `--unbounded` and for a proof file. Returns the report of the former.
