@@ -5,6 +5,10 @@ mod databases;
 mod derived;
 mod proof_files;
 
+mod packets {
+    selvedge::lifecycle!(file = "samples/0.2.0/packets.life");
+}
+
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
 /// Reads a file of the folder `samples`.

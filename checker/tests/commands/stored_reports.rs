@@ -9,6 +9,7 @@ fn every_path_of_a_released_report_is_replayed() {
     assert_eq!(replayed(".", "tests/stored/samples/30538c1/report.json"), 1);
     assert_eq!(replayed("tests/stored/samples/e58821b2", "report.json"), 1);
     assert_eq!(replayed("tests/stored/samples/afe964bd", "report.json"), 1);
+    assert_eq!(replayed("tests/stored/samples/0.2.0", "report.json"), 1);
 }
 
 /// Replays every path of a report in the folder in which it was written, and returns their number.

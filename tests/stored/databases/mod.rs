@@ -1,6 +1,7 @@
 //! Dumps of the databases of services. There is one module for each release that has written some.
 
 mod client;
+mod release_0_2_0;
 mod release_30538c1;
 mod release_44f54d1f;
 mod release_afe964bd;
