@@ -1,6 +1,6 @@
 //! The words for proofs, gaps and the origins of paths, which a verbose report has as footnotes.
 
-use crate::ledger::{Attempt, EarlyEnd, Entry, Gaps, InDerivedBound, MissingRank, Obstacle, Origin, Proof};
+use crate::ledger::{Attempt, EarlyEnd, Entry, Gaps, InDerivedBound, Ledger, MissingRank, Obstacle, Origin, Proof};
 use crate::rules::{Builtin, Kind};
 use crate::support::numbers::plural;
 use selvedge_spec::ir::System;
@@ -59,12 +59,12 @@ fn timing_text(system: &System) -> String {
 }
 
 /// Says what an attempt has tried for a rule, and why that is no proof.
-pub(super) fn gaps_text(entry: &Entry, attempt: &Attempt, gaps: &Gaps) -> String {
+pub(super) fn gaps_text(ledger: &Ledger, entry: &Entry, attempt: &Attempt, gaps: &Gaps) -> String {
     if entry.id == Builtin::RowsComeBack.into() {
         return "`resettable` is proved only for independent rows whose inputs have few values".to_owned();
     }
     if entry.rule.kind == Kind::Eventually {
-        return missing_rank_text(gaps.rank.as_ref());
+        return missing_rank_text(gaps.rank.as_ref(), ledger.missing_solver.is_some());
     }
 
     // The step that the induction cannot exclude comes first, because the user can act on it.
@@ -85,9 +85,12 @@ pub(super) fn gaps_text(entry: &Entry, attempt: &Attempt, gaps: &Gaps) -> String
     parts.join("; ")
 }
 
-fn missing_rank_text(missing: Option<&MissingRank>) -> String {
+fn missing_rank_text(missing: Option<&MissingRank>, lacks_solver: bool) -> String {
     match missing {
-        None => "a rank needs Z3, and `P leads to Q` about each row with a fair command, a timer, or a message that is never rejected".to_owned(),
+        None if lacks_solver => "a rank needs Z3".to_owned(),
+        None => "ranks prove only `P leads to Q` about each row, with a fair command, a timer, or a message that is \
+                 never rejected"
+            .to_owned(),
         Some(MissingRank::NotFound(states)) if !states.is_empty() => format!(
             "Z3 found no rank that shows progress for every value: no step is sure to end a wait in `{}`",
             states.join("` or `")

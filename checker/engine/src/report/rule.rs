@@ -93,7 +93,7 @@ impl<'l> JudgedRule<'_, 'l> {
         let ledger = self.judge.ledger;
         let findings = &self.entry.attempted[attempt];
         let Some(proof) = &findings.proof else {
-            return gaps_text(self.entry, &ledger.attempts[attempt], &findings.gaps);
+            return gaps_text(ledger, self.entry, &ledger.attempts[attempt], &findings.gaps);
         };
         if let Some(entity) = &findings.fixed_entity {
             return format!(
