@@ -15,6 +15,8 @@ trap 'rm -rf "$place"' EXIT
 
 # The scoreboard fails for any undecided design.
 PATH=$place/bin:$PATH SELVEDGE_PROGRAM=$place/bin/selvedge benches/scoreboard.sh >"$place/scores" || true
-grep '^right: ' "$place/scores" || fail "the scoreboard has not finished"
+designs=(checker/tests/corpus/{right,faulty}/*.life)
+[[ $(grep -c '\.life ' "$place/scores") == "${#designs[@]}" ]] || fail "the scoreboard has not finished"
+tail -n 1 "$place/scores"
 awk '/WRONG$/ { print $1 ($2 == 4 ? "" : " has the exit code " $2) }' "$place/scores" | diff packaging/undecided.txt - ||
     fail "these results differ from packaging/undecided.txt"

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Publishes each crate of the workspace whose version the registry lacks. So a run that was cut off can be repeated.
 #
-#   packaging/publish.sh REGISTRY [OPTION...]      REGISTRY is `crates-io`, or one of Cargo's configuration
+#   packaging/publish.sh REGISTRY [--no-verify]      REGISTRY is `crates-io`, or one of Cargo's configuration
 #
-# It first builds all packages, and passes the options on to that build. If the registry limits the rate of new crates, it waits.
+# It first builds all packages, unless `--no-verify` is given. If the registry limits the rate of new crates, it waits.
+# A published version is final: a change to its crate needs a new version of all.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-[[ $# -gt 0 && $1 != -* ]] || { echo "usage: $0 REGISTRY [OPTION...]" >&2; exit 2; }
+[[ $* =~ ^[a-z][a-z0-9_-]*( --no-verify)?$ ]] || { echo "usage: $0 REGISTRY [--no-verify]" >&2; exit 2; }
 registry=$1
 place=$(mktemp -d)
 trap 'rm -rf "$place"' EXIT

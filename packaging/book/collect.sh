@@ -93,12 +93,14 @@ list_manual() {
     ((${#listed[@]} > 1)) || { echo "error: README.md has no table of pages under \`## Manual\`" >&2; exit 1; }
 }
 
-# Source files are left out of the search, where they would bury the pages that explain them.
+# Source files and the pages for contributors are left out of the search, where they would bury the manual.
 list_rest() {
     local path sources=()
     printf '\n# The repository\n\n'
     for path in $(printf '%s\n' "${!added[@]}" | sort); do
         if [[ $path == *.md ]]; then
+            [[ -n ${listed[$path]:-} || $path == @(CHANGELOG|benches/RESULTS).md ]] ||
+                echo "\"$(page_of "$path")\".enable = false" >>"$book/book.toml"
             list_chapter "$path"
         elif [[ $(page_of "$path") != "$path" ]]; then
             sources+=("$path")

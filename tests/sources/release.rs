@@ -9,8 +9,8 @@ const PAGE: &str = "benches/RESULTS.md";
 
 /// The second run ends with the command in `END`, after it has written its figure.
 const LONG_RUNS: &str = r#"#!/usr/bin/env bash
-[[ $1 != --list ]] || exec printf 'first\nsecond\n'
-echo "$3" >>benches/RESULTS.md
+[[ $1 != --list ]] || { printf 'first\nsecond\n' && exit "${LIST_EXIT:-0}"; }
+echo "$3" | tee --append benches/RESULTS.md >>runs.md
 [[ $3 == first ]] || eval "$END"
 "#;
 
@@ -71,13 +71,28 @@ fn a_step_runs_again_on_request_at_another_size_and_after_a_change() {
         (&["--again", "long/first"], 3),
     ] {
         assert_eq!(release(&scratch, arguments, "").exit, 0);
-        assert_eq!(scratch.read(PAGE).lines().count(), runs, "{arguments:?}");
+        assert_eq!(scratch.read("runs.md").lines().count(), runs, "{arguments:?}");
     }
 
     for (file, runs) in [("NOTES.md", 3), ("benches/other.sh", 3), ("new.rs", 4), ("new.life", 5)] {
         scratch.file(file, "");
         assert_eq!(release(&scratch, &["long/first"], "").exit, 0);
-        assert_eq!(scratch.read(PAGE).lines().count(), runs, "{file}");
+        assert_eq!(scratch.read("runs.md").lines().count(), runs, "{file}");
     }
     assert_eq!(release(&scratch, &["long/third"], "").exit, 2);
+}
+
+#[test]
+fn a_short_run_changes_no_figure() {
+    let scratch = repository();
+    assert_eq!(release(&scratch, &["--short", "long"], "true").exit, 0);
+    assert_eq!(scratch.read(PAGE), "");
+}
+
+#[test]
+fn no_step_runs_if_their_list_is_incomplete() {
+    let scratch = repository();
+    let mut script = command("bash");
+    let ran = Ran::of(script.arg(scratch.path(".ci/release")).arg("long/first").env("LIST_EXIT", "1"));
+    assert!(ran.exit != 0 && scratch.read(PAGE).is_empty(), "{}", ran.text());
 }

@@ -89,6 +89,7 @@ fn nothing_is_published_unless_every_package_builds() {
     let registry = StandInRegistry::start(Vec::new());
     let ran = publish(&scratch, &registry, "");
     assert!(ran.exit == 1 && ran.err.contains("could not compile `third`"), "{}", ran.text());
+    assert_eq!(publish(&scratch, &registry, "--help").exit, 2);
     assert_eq!(registry.crates(), [""; 0]);
 }
 
