@@ -17,7 +17,7 @@ fail() {
     exit 1
 }
 
-members=$(cargo tree --locked --workspace --depth 0 --prefix none --format '{p}' | awk 'NF { print $1 "@" substr($2, 2) }')
+members=$(cargo tree --locked --workspace --depth 0 --prefix none --format '{p}' | sed -En 's/^(\S+) v(\S+).*/\1@\2/p')
 declare -A is_published
 excluded=()
 
