@@ -23,6 +23,6 @@ async fn the_dump_opens_whole(engine: Engine) {
 
     let [first, _, erased] = commands();
     assert!(db.run_once("1", first).await.unwrap().error.is_none(), "the stored reply is no rejection");
-    assert!(matches!(db.run_once("3", erased).await, Err(Error::Erased { .. })));
+    assert!(matches!(db.run_once("3", erased).await, Err(Error::Erased)));
     assert_eq!(receive_events(&db).await, ["Enqueued"; 3]);
 }
