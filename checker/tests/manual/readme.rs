@@ -8,7 +8,7 @@ use std::fs;
 #[test]
 fn the_readme_is_short() {
     let readme = Page::read("README.md");
-    assert!(readme.text.lines().count() <= 130, "{} lines", readme.text.lines().count());
+    assert!(readme.text.lines().count() <= 120, "{} lines", readme.text.lines().count());
     let words = readme.text.split_whitespace().count();
     assert!(words <= 950, "{words} words");
 

@@ -1,4 +1,4 @@
-//! What is published, and the script that does it.
+//! The published packages, and the script that uploads them.
 
 mod registry;
 
