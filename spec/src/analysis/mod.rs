@@ -37,6 +37,7 @@ mod scope;
 mod skipped_steps;
 mod standalone;
 mod state_names;
+mod suggestions;
 mod supplied;
 mod tables;
 mod traits;

@@ -1,23 +1,19 @@
 //! The global scope: all declared names, and the errors that have been reported about them.
 
 use super::conditions::Expansion;
+use super::suggestions::Suggester;
 use crate::ast::FunctionDecl;
 use crate::ast::{Allow, Attributes, Context, MachineDecl, PathDecl, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink};
-use crate::foreign_words;
 use crate::ir::{ActorId, EntityId, ErrorId, EventId, Name, SpanId, Type, TypeDef, TypeId};
 use crate::name_map::{NameMap, NameSet};
 use crate::references::References;
-use crate::spelling::nearest;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 /// The declarations of one kind, with their locations.
 pub(super) type DeclarationMap<T> = NameMap<(T, SpanId)>;
-
-/// The maximum number of comparisons for spelling suggestions. It bounds the time for long texts with many errors.
-const MAX_COMPARISONS: usize = 1_000_000;
 
 /// The names declared at the top of the context.
 pub(super) struct GlobalScope<'a> {
@@ -36,7 +32,7 @@ pub(super) struct GlobalScope<'a> {
     pub(super) duration: TypeId,
     uses_duration: Cell<bool>,
     poisoned: RefCell<NameSet>,
-    comparisons_left: Cell<usize>,
+    suggester: Suggester,
     /// Names that were reported as unknown, and fields and inputs whose type is unknown.
     unresolved: RefCell<NameSet>,
     /// Errors that are reported only once.
@@ -78,7 +74,7 @@ impl<'a> GlobalScope<'a> {
             duration: TypeId(0),
             uses_duration: Cell::new(false),
             poisoned: RefCell::new(poisoned),
-            comparisons_left: Cell::new(MAX_COMPARISONS),
+            suggester: Suggester::new(),
             unresolved: RefCell::default(),
             reported: RefCell::default(),
             keyless: RefCell::default(),
@@ -341,36 +337,10 @@ impl<'a> GlobalScope<'a> {
             return;
         }
         self.mark_unresolved(name);
-        let candidates: Vec<&str> = candidates.take(self.comparisons_left.get()).collect();
-        self.comparisons_left.set(self.comparisons_left.get() - candidates.len());
+        let candidates = self.suggester.candidates(candidates);
         let could_stand = candidates.iter().map(ToString::to_string).collect();
         self.references.borrow_mut().candidates.push((name.at, could_stand));
-        let foreign = if kind == "type" { foreign_words::base_type } else { foreign_words::operator };
-        let advice = foreign(&name.text);
-        let near = nearest(&name.text, candidates.iter().copied());
-        let help = match near {
-            _ if let Some(advice) = advice => Some(advice.help.to_owned()),
-            // An accent is part of its letter, or a character of its own after it. Both look alike.
-            Some(near) if has_separate_accent(near) != has_separate_accent(&name.text) => Some(format!(
-                "did you mean `{near}`? Their accents are encoded differently: `{}` is declared, and this is `{}`",
-                near.escape_default(),
-                name.text.escape_default()
-            )),
-            Some(near) => Some(format!("did you mean `{near}`?")),
-            None if kind == "type" && name.text.ends_with("Id") => {
-                Some(format!("declare it, as in `newtype {name}(Int);`"))
-            }
-            None if self.comparisons_left.get() == 0 => None,
-            None if candidates.is_empty() => Some(format!("no {kind} is declared here")),
-            None if candidates.len() <= 8 => {
-                let list: Vec<String> = candidates.iter().map(|candidate| format!("`{candidate}`")).collect();
-                Some(format!("known here: {}", list.join(", ")))
-            }
-            None => None,
-        };
-        let message = format!("no {kind} is called `{name}`");
-        let replacement = advice.map_or(near, |advice| advice.replacement);
-        self.report(Diagnostic::new(Code::UnknownName, name.at, message).maybe_help(help).replacing(replacement));
+        self.report(self.suggester.unknown_name(kind, name, &candidates));
     }
 
     /// Reports a text that has two readings. The analysis goes on with the one by which stored rows were written, so
@@ -403,9 +373,4 @@ impl<'a> GlobalScope<'a> {
         let help = format!("{mend}write `#[allow({code}, reason = \"...\")]` before it if it is meant");
         self.report(problem.help(help));
     }
-}
-
-/// Returns true if a name has a combining accent.
-fn has_separate_accent(name: &str) -> bool {
-    name.contains(|character| ('\u{300}'..='\u{36f}').contains(&character))
 }

@@ -6,6 +6,7 @@ pub(crate) mod effects;
 pub(crate) mod illegal_calls;
 pub(crate) mod machine;
 mod outcome_enums;
+pub(crate) mod outcome_values;
 pub(crate) mod replies;
 pub(crate) mod signatures;
 pub(crate) mod state_modules;

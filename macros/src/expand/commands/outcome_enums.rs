@@ -4,7 +4,7 @@
 //! verb. States in which a command has the same outcomes share one generic type.
 
 use super::command_in_state::{CommandInState, error_struct};
-use super::effects::event_type;
+use super::outcome_values::event_type;
 use super::replies::row_member;
 use crate::expand::scope::{Scope, docs, expand_eq, list_names};
 use proc_macro2::TokenStream;

@@ -5,7 +5,7 @@
 
 use super::state_match::{execute_method, expand_state_match};
 use crate::expand::commands::command_in_state::{CommandInState, error_struct};
-use crate::expand::commands::effects::OutcomeExpander;
+use crate::expand::commands::outcome_values::OutcomeExpander;
 use crate::expand::commands::replies::expand_accepted;
 use crate::expand::expressions::condition::{expand_row_test, expand_rows};
 use crate::expand::expressions::place::{Roots, expand_path};

@@ -7,7 +7,8 @@ pub(crate) mod targets;
 pub(super) use targets::target_depends_on_source;
 
 use super::command_in_state::CommandInState;
-use super::effects::{const_keyword, effect_method, event_type, now_argument};
+use super::effects::{const_keyword, effect_method, now_argument};
+use super::outcome_values::event_type;
 use super::signatures::{Signature, expand_input, expand_own_input, parameter};
 use crate::expand::scope::{Docs, Scope};
 use selvedge_spec::ir::CommandId;

@@ -1,6 +1,6 @@
 //! The calls of the author's Rust functions. Their results are inputs of the command, which the methods of a machine fill in before the step.
 
-use crate::expand::commands::effects::OutcomeExpander;
+use crate::expand::commands::outcome_values::OutcomeExpander;
 use crate::expand::expressions::addressed_row::AddressedRow;
 use crate::expand::expressions::condition::expand_condition;
 use crate::expand::expressions::place::Roots;
