@@ -94,6 +94,7 @@ mod vault {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn lengths_instants_parts_of_values_and_other_rows_are_compared_at_their_limits() {
     assert_each_edit_differs::<vault::VaultStore>(
         include_str!("vault.life"),

@@ -7,7 +7,7 @@ use std::net::TcpListener;
 
 #[test]
 fn every_answer_guards_against_being_misread() {
-    let explorer = Explorer::start(&[]);
+    let explorer = small_explorer();
     let first = explorer.first();
     for target in [first.as_str(), "/style.css", "/keys.js", "/icon.svg", "/search", "/nowhere", "/w/x"] {
         let answer = explorer.get(target);
@@ -34,7 +34,7 @@ fn the_pages_hold_no_inline_style_or_script() {
 
 #[test]
 fn head_is_get_without_the_body() {
-    let explorer = Explorer::start(&[]);
+    let explorer = small_explorer();
     let first = explorer.first();
     let (get, head) = (explorer.get(&first), explorer.send(&request("HEAD", &first, &local(&explorer), "")));
     assert_eq!((head.status, head.body.as_str()), (200, ""));
@@ -43,7 +43,7 @@ fn head_is_get_without_the_body() {
 
 #[test]
 fn only_requests_to_this_server_are_answered() {
-    let explorer = Explorer::start(&[]);
+    let explorer = small_explorer();
     let (first, port) = (explorer.first(), explorer.port);
     let status = |method: &str, host: &str, more: &str| explorer.send(&request(method, &first, host, more)).status;
     assert_eq!(status("GET", &format!("localhost:{port}"), ""), 200);
@@ -56,7 +56,7 @@ fn only_requests_to_this_server_are_answered() {
 
 #[test]
 fn nothing_can_be_changed() {
-    let explorer = Explorer::start(&[]);
+    let explorer = small_explorer();
     for method in ["POST", "PUT", "DELETE", "OPTIONS", "TRACE"] {
         let answer = explorer.send(&(request(method, "/", &local(&explorer), "Content-Length: 3\r\n") + "a=1"));
         assert_eq!((answer.status, answer.headers["allow"].as_str()), (405, "GET, HEAD"), "{method}");
@@ -65,7 +65,7 @@ fn nothing_can_be_changed() {
 
 #[test]
 fn invalid_requests_are_rejected_without_harm() {
-    let explorer = Explorer::start(&[]);
+    let explorer = small_explorer();
     let host = local(&explorer);
     let cases = [
         (request("GET", &format!("/{}", "w".repeat(10_000)), &host, ""), 414),
@@ -106,6 +106,11 @@ fn an_unexplorable_target_is_a_clear_error() {
         assert_eq!((exit, out.as_str()), (code, ""), "{arguments:?}");
         assert!(complaint.contains(words), "{complaint}");
     }
+}
+
+/// Starts an explorer whose first page waits for no long check.
+fn small_explorer() -> Explorer {
+    Explorer::start(&["checker/tests/reports/race.life"])
 }
 
 fn local(explorer: &Explorer) -> String {

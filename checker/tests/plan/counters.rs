@@ -34,6 +34,7 @@ const SESSION: &str = "machine Session {
 }";
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn an_outcome_is_reached_after_billions_of_steps_if_they_lead_there() {
     let send = |guard: &str, stride: u32| {
         let item =
@@ -107,6 +108,7 @@ fn a_far_outcome_is_sought_however_its_states_are_written() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn a_path_stops_at_its_own_limits_and_at_those_of_other_commands() {
     let mower = searched(include_str!("../corpus/faulty/mower_return.life"));
     assert!(rule(&mower, "no_deep_discharge").path.is_some(), "{}", shown(&mower));

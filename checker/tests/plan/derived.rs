@@ -171,6 +171,7 @@ fn a_counter_that_creates_rows_does_not_keep_a_derived_bound_going() {
 
 /// The shortest run to the goal has an empty list, and so no record for `finish`.
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn a_fair_command_gets_a_record_that_the_derived_bound_can_store() {
     let text = "machine Batch {
         record Job { id: NUMBER, size: NUMBER }

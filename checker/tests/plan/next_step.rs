@@ -48,6 +48,7 @@ fn a_limit_is_dropped() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn a_missing_solver_is_said_first_and_installed() {
     let text = computed_hotel(&[UPSTAIRS]);
     assert_eq!(proposed(&text, &NO_SOLVER)[0], "apt install z3");

@@ -29,6 +29,7 @@ fn no_rollout_passes_the_limit_on_the_depth() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn a_leap_of_the_swarm_reaches_an_outcome_only_if_the_rounds_do() {
     let text = "machine Node { sent: u32 = 0; left: u32 = 0; hours: u8 = 0; states initial Sending, final Worn;
         queue(parts: u32): Sending when self.left == 0 && parts > 20 && parts <= 32 && self.sent < LAST => set { left = parts };

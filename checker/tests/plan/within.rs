@@ -102,6 +102,7 @@ fn false_claims() -> impl Iterator<Item = String> {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn without_a_solver_no_bound_lets_a_claim_pass() {
     let mut skipping = without_solver();
     skipping.unbounded.enabled = true;

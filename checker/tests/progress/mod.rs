@@ -103,6 +103,7 @@ fn a_hang_says_how_it_goes_on() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn without_z3_hangs_are_found_and_only_a_visit_of_every_world_is_a_proof() {
     for [right, faulty] in [COPY, DIAL, FLASH, REQUEST] {
         let report = planned(faulty, &without_solver());

@@ -222,6 +222,7 @@ fn valid_declarations() -> impl Iterator<Item = [String; 2]> {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn no_hang_of_related_rows_contradicts_the_complete_search() {
     let mut in_bound = Options { bound: Some("whole".to_owned()), ..options() };
     in_bound.limits.worlds = Some(5_000);

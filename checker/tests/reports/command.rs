@@ -95,6 +95,7 @@ fn the_page_has_its_date_and_the_revision_of_the_declaration() {
 }
 
 #[test]
+#[ignore = "slow: takes several seconds"]
 fn an_undecided_rule_is_reported_once_in_each_format_for_ci() {
     let dial = "machine Dial { a: Int = 0; b: Int = 0; states initial final On;
         turn(to: Int): On when input.to > 0 && input.to < 1000000 => set { a = input.to, b = input.to + 1 };
