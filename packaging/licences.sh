@@ -14,12 +14,24 @@ used=$(cargo tree --locked --manifest-path "$manifest" --target "$triple" --edge
 crates=$(cargo metadata --locked --manifest-path "$manifest" --filter-platform "$triple" --format-version 1 |
     jq --raw-output --arg used "$used" '.packages[]
         | select(.source != null and ("\(.name) v\(.version)" | IN($used | split("\n")[])))
-        | ["\(.name) \(.version)", .license // "see its files", (.manifest_path | rtrimstr("/Cargo.toml"))]
+        | ["\(.name) \(.version)", .license // "see its files", (.manifest_path | rtrimstr("/Cargo.toml")), .repository // .id]
         | @tsv' | sort)
 
 # licence_files FOLDER: also those in subfolders, because a crate may bundle code of others, as mimalloc does
 licence_files() {
     find "$1" -type f -printf '%P\n' | grep -iE '(^|/)((un)?licen[cs]e|copying|copyright|notice)' | grep -v '\.rs$' | sort
+}
+
+# sibling LICENCE REPOSITORY: names a crate of the same repository and licence that has a licence file
+sibling() {
+    local crate licence folder repository
+    while IFS=$'\t' read -r crate licence folder repository; do
+        if [[ $licence == "$1" && $repository == "$2" ]] && licence_files "$folder" >/dev/null; then
+            echo "$crate"
+            return
+        fi
+    done <<<"$crates"
+    return 1
 }
 
 declare -A printed
@@ -38,7 +50,7 @@ print_text() {
 
 echo 'This program is built from the following crates, which have their own licences.'
 [[ -n $crates ]] || exit 0
-while IFS=$'\t' read -r crate licence folder; do
+while IFS=$'\t' read -r crate licence folder repository; do
     printf '\n=== %s (%s)\n' "$crate" "$licence"
     if files=$(licence_files "$folder"); then
         while read -r file; do
@@ -47,6 +59,8 @@ while IFS=$'\t' read -r crate licence folder; do
     elif [[ $licence == *Apache-2.0* && $licence != *AND* ]]; then
         # This text names no holder of a copyright, so any copy will do.
         print_text "$crate" "$(dirname "$0")/.." LICENSE-APACHE
+    elif other=$(sibling "$licence" "$repository"); then
+        printf '\nThe text is that of %s, from the same repository.\n' "$other"
     else
         echo "error: $crate has no licence file in $folder: use a version that has one" >&2
         exit 1
