@@ -2,10 +2,13 @@
 //! and interprets it.
 #![no_main]
 
+#[path = "../../tests/language/format/meaning.rs"]
+mod meaning;
 #[path = "../../tests/language/robust/survive.rs"]
 mod survive;
 
 use libfuzzer_sys::{Corpus, fuzz_mutator, fuzz_target, fuzzer_mutate};
+use meaning::meaning;
 use selvedge_fuzz::edits::edit;
 use selvedge_fuzz::seeds::write_declarations;
 use selvedge_spec::ir::System;
@@ -36,18 +39,12 @@ fn set(text: &str) {
         Ok(set) => {
             let again = format::life(&set).expect("what is set can be set");
             assert_eq!(again, set, "setting it once more changes it");
-            assert_eq!(meaning(&set), meaning(text), "setting it changes its meaning");
+            let [after, before] = [&set, text].map(|text| meaning(text.strip_prefix('\u{feff}').unwrap_or(text)));
+            assert_eq!(after, before, "setting it changes its meaning");
         }
         Err(format::FormatError::Changed) => panic!("setting this would change more than white space"),
         Err(format::FormatError::Lex(_) | format::FormatError::Syntax(_)) => {}
     }
-}
-
-/// The checked declaration and its errors. Positions are numbered in the order of the tokens.
-fn meaning(text: &str) -> String {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let declared = declare(source::tokens(text).expect("it was set"));
-    format!("{:?} {:?}", declared.system, declared.diagnostics)
 }
 
 /// Exports a valid declaration in every format. An unsupported construct is an error, and nothing panics.

@@ -118,7 +118,19 @@ impl<'n, 't> Spaces<'n, 't> {
         if self.nodes[index].is_operator("&&") {
             return self.bars[left] == Some(Bar::Opens);
         }
-        !is_operand(&self.nodes[left]) && self.nodes[left].group("{").is_none()
+        !self.is_operand(left) && self.nodes[left].group("{").is_none()
+    }
+
+    /// Returns true if a number may end with this node, so that a minus after it subtracts.
+    fn is_operand(&self, index: usize) -> bool {
+        self.is_name(index)
+            || matches!(self.nodes[index].kind, SyntaxKind::Literal(_) | SyntaxKind::Group("(" | "[", ..))
+    }
+
+    /// Returns true for a word that is no keyword here. After a dot, any word names a field or a method.
+    fn is_name(&self, index: usize) -> bool {
+        let SyntaxKind::Word(word) = self.nodes[index].kind else { return false };
+        !KEYWORDS.contains(&word) || self.nodes[..index].last().is_some_and(|left| left.is_operator("."))
     }
 
     /// Returns true if no space can precede this node.
@@ -134,10 +146,7 @@ impl<'n, 't> Spaces<'n, 't> {
                 !matches!(left, SyntaxKind::Word("like" | "match" | "return" | "if"))
                     && matches!(left, SyntaxKind::Word(_) | SyntaxKind::Group("(" | "[", ..))
             }
-            SyntaxKind::Group("(", ..) => match left {
-                SyntaxKind::Word(word) => !KEYWORDS.contains(word),
-                _ => false,
-            },
+            SyntaxKind::Group("(", ..) => self.is_name(index - 1),
             _ => false,
         }
     }
@@ -161,15 +170,6 @@ fn closure_bars(nodes: &[SyntaxNode]) -> Vec<Option<Bar>> {
         Some(if is_open { Bar::Opens } else { Bar::Closes })
     };
     nodes.iter().enumerate().map(bar).collect()
-}
-
-/// Returns true if a number may end with this node, so that a minus after it subtracts.
-fn is_operand(node: &SyntaxNode) -> bool {
-    match node.kind {
-        SyntaxKind::Word(word) => !KEYWORDS.contains(&word),
-        SyntaxKind::Literal(_) | SyntaxKind::Group("(" | "[", ..) => true,
-        _ => false,
-    }
 }
 
 /// Returns true if a type may end with this node.

@@ -2,30 +2,18 @@
 
 mod blanks;
 pub(crate) mod declarations;
+mod meaning;
 mod style;
 
 use blanks::{Pieces, Random};
 use declarations::declarations;
+use meaning::meaning;
 use selvedge_spec::format::{FormatError, life, rust};
-use selvedge_spec::ir::{Form, System, Wording};
 use selvedge_spec::{Code, declare, source};
 
 #[track_caller]
 fn set(text: &str) -> String {
     life(text).unwrap_or_else(|unset| panic!("{unset:?}\n{text}"))
-}
-
-/// The checked declaration as text, with positions numbered in the order of the tokens.
-fn meaning(text: &str) -> String {
-    let mut declared = declare(source::tokens(text).expect("tokens"));
-    if let Some(System { form: Form::Machine(machine), .. }) = &mut declared.system {
-        // Documentation quotes these with their spaces.
-        let Wording { transitions, definitions, rules, .. } = &mut machine.wording;
-        for quoted in transitions.values_mut().chain(definitions).chain(rules) {
-            quoted.retain(|letter| letter != ' ');
-        }
-    }
-    format!("{:?} {:?}", declared.system, declared.diagnostics)
 }
 
 /// The tokens of a text. Equal tokens have an equal meaning, and cost no static analysis.

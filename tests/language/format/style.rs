@@ -154,6 +154,15 @@ fn a_minus_is_set_by_its_meaning() {
     assert!(set.contains(after), "{set}");
 }
 
+#[test]
+fn a_keyword_after_a_dot_is_a_name() {
+    for guard in ["self.items.iter().all(|it| *it > 0)", "input.by - 1 == self.to * 2", "self.rows - self.on & 1 == 0"]
+    {
+        let set = set(&format!("machine M {{ states initial final On; go: On when {guard}; }}"));
+        assert!(set.contains(guard), "{set}");
+    }
+}
+
 /// Effects that are too long get a line each, and so do the fields of one that is still too long.
 #[test]
 fn long_effects_are_broken() {
