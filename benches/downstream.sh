@@ -10,7 +10,7 @@ cd "$(dirname "$0")/.."
 root=$PWD
 rounds=${1:-3}
 source benches/measure.sh valgrind
-unset CARGO_INCREMENTAL RUSTFLAGS
+unset CARGO_INCREMENTAL CI RUSTFLAGS # with `CI`, Cargo is not incremental
 peers=benches/benches/work/peers
 version() { sed -n "s/^$1 = \"\(.*\)\"/\1/p" Cargo.toml; }
 
