@@ -2,29 +2,11 @@
 
 use super::node::{SyntaxKind, SyntaxNode};
 
-/// Keywords after which a parenthesis is not an argument list.
-const KEYWORDS: [&str; 20] = [
-    "let",
-    "match",
-    "else",
-    "return",
-    "when",
-    "if",
-    "implies",
-    "to",
-    "in",
-    "is",
-    "of",
-    "by",
-    "on",
-    "all",
-    "some",
-    "rows",
-    "otherwise",
-    "not",
-    "and",
-    "or",
-];
+/// The keywords that a bracket or a sign can follow.
+const KEYWORDS: [&str; 8] = ["let", "match", "if", "else", "return", "in", "when", "implies"];
+
+/// Such keywords that can also name an input. As keywords they follow a name or a type, which an input never does.
+const CONTEXTUAL_KEYWORDS: [&str; 2] = ["to", "like"];
 
 /// Formats nodes on one line. Returns `None` if a node needs a line of its own.
 pub(super) fn inline(nodes: &[SyntaxNode]) -> Option<String> {
@@ -121,16 +103,26 @@ impl<'n, 't> Spaces<'n, 't> {
         !self.is_operand(left) && self.nodes[left].group("{").is_none()
     }
 
-    /// Returns true if a number may end with this node, so that a minus after it subtracts.
+    /// Returns true if an operand may end with this node. A minus after it then subtracts, and a bracket calls or indexes.
     fn is_operand(&self, index: usize) -> bool {
-        self.is_name(index)
-            || matches!(self.nodes[index].kind, SyntaxKind::Literal(_) | SyntaxKind::Group("(" | "[", ..))
+        match self.nodes[index].kind {
+            SyntaxKind::Word(_) => !self.is_keyword(index),
+            SyntaxKind::Literal(_) | SyntaxKind::Group("(" | "[", ..) => true,
+            _ => false,
+        }
     }
 
-    /// Returns true for a word that is no keyword here. After a dot, any word names a field or a method.
-    fn is_name(&self, index: usize) -> bool {
+    /// Returns true for a word that is a keyword here. After a dot, any word names a field or a method.
+    fn is_keyword(&self, index: usize) -> bool {
         let SyntaxKind::Word(word) = self.nodes[index].kind else { return false };
-        !KEYWORDS.contains(&word) || self.nodes[..index].last().is_some_and(|left| left.is_operator("."))
+        match self.nodes[..index].last().map(|left| &left.kind) {
+            Some(SyntaxKind::Operator(".")) => false,
+            _ if KEYWORDS.contains(&word) => true,
+            _ if !CONTEXTUAL_KEYWORDS.contains(&word) => false,
+            Some(SyntaxKind::Word(left)) => !KEYWORDS.contains(left),
+            Some(SyntaxKind::Operator(_)) => self.angles[index - 1],
+            left => matches!(left, Some(SyntaxKind::Group(..))),
+        }
     }
 
     /// Returns true if no space can precede this node.
@@ -142,11 +134,8 @@ impl<'n, 't> Spaces<'n, 't> {
             SyntaxKind::Operator("!") => matches!(left, SyntaxKind::Word("matches" | "vec" | "unreachable" | "panic")),
             SyntaxKind::Operator("<" | ">" | ">>") => self.angles[index],
             SyntaxKind::Operator("|") => self.bars[index] == Some(Bar::Closes),
-            SyntaxKind::Group("[", ..) => {
-                !matches!(left, SyntaxKind::Word("like" | "match" | "return" | "if"))
-                    && matches!(left, SyntaxKind::Word(_) | SyntaxKind::Group("(" | "[", ..))
-            }
-            SyntaxKind::Group("(", ..) => self.is_name(index - 1),
+            SyntaxKind::Group("[", ..) => self.is_operand(index - 1),
+            SyntaxKind::Group("(", ..) => matches!(left, SyntaxKind::Word(_)) && self.is_operand(index - 1),
             _ => false,
         }
     }
@@ -154,7 +143,7 @@ impl<'n, 't> Spaces<'n, 't> {
     /// Returns true if the bracket has spaces inside: braces, except around sets of states and values.
     pub(super) fn is_loose(&self, index: usize) -> bool {
         let before = index.checked_sub(1).map(|left| &self.nodes[left].kind);
-        let is_set = matches!(before, Some(SyntaxKind::Word("in" | "within") | SyntaxKind::Operator(":" | "->")));
+        let is_set = matches!(before, Some(SyntaxKind::Word("in") | SyntaxKind::Operator(":" | "->")));
         matches!(self.nodes[index].kind, SyntaxKind::Group("{", ..)) && !is_set
     }
 }

@@ -155,11 +155,35 @@ fn a_minus_is_set_by_its_meaning() {
 }
 
 #[test]
-fn a_keyword_after_a_dot_is_a_name() {
-    for guard in ["self.items.iter().all(|it| *it > 0)", "input.by - 1 == self.to * 2", "self.rows - self.on & 1 == 0"]
+fn a_field_or_input_with_the_name_of_a_keyword_is_spaced_like_any_other() {
+    let words = ["by", "like", "of", "on", "rows", "to", "within"];
+    let guards = [
+        "X - 1 > 0",
+        "1 + X * 2 == (X & 1)",
+        "X[0] > X[1]",
+        "[1, 2].contains(&X)",
+        "if X { true } else { false }",
+        "match X { 0 => true, _ => false }",
+    ];
+    let formatted = |guard: &str| set(&format!("machine M {{ states initial final On; go: On when {guard}; }}"));
+    for name in words.into_iter().flat_map(|word| [word.to_owned(), format!("self.{word}")]) {
+        let plain = "q".repeat(name.len());
+        for guard in guards {
+            let expected = formatted(&guard.replace('X', &plain)).replace(&plain, &name);
+            assert_eq!(formatted(&guard.replace('X', &name)), expected);
+        }
+    }
+    for guard in ["self.items.iter().all(|it| *it > 0)", "[1, 2].contains(&self.when)", "self.when - self.some - 1 > 0"]
     {
-        let set = set(&format!("machine M {{ states initial final On; go: On when {guard}; }}"));
-        assert!(set.contains(guard), "{set}");
+        assert!(formatted(guard).contains(&format!("when {guard};")), "{}", formatted(guard));
+    }
+}
+
+#[test]
+fn an_example_is_set_off_from_like() {
+    for alias in ["type A = a::B like -1, 2;", "type A = Vec<u8> like [1], [];", "type A = [u8; 1] like [1];"] {
+        let set = set(&format!("context a {{ {alias} }}"));
+        assert!(set.contains(alias), "{set}");
     }
 }
 
