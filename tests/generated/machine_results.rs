@@ -39,6 +39,40 @@ fn wrapping_and_saturating_agree_with_rust_for_every_byte() {
 }
 
 #[test]
+fn a_number_with_a_length_in_it_has_the_limits_of_its_own_type() {
+    macro_rules! compare {
+        (|$list:ident, $n:ident| $($name:ident: $ty:ident = ($($value:tt)*)),* $(,)?) => {
+            mod lengths {
+                selvedge::lifecycle! {
+                    machine Meter {
+                        event Results { $($name: $ty),* }
+                        states initial final On;
+                        read($list: Vec<u8>, $n: i64): On => emit Results { $($name: $($value)*),* };
+                    }
+                }
+            }
+            for $list in [0, 1, 3, 9].map(|length| vec![0; length]) {
+                for $n in [i64::MIN, -2, 0, 5, i64::MAX] {
+                    let expected = lengths::Results { $($name: $($value)*),* };
+                    assert_eq!(lengths::Meter::new().read($list.clone(), $n).1, expected, "{:?}, {}", $list, $n);
+                }
+            }
+        };
+    }
+    compare! { |list, n|
+        distance: u8 = (i8::try_from(list.len()).unwrap_or(0).abs_diff(-128).saturating_mul(2)),
+        negative: i64 = (i64::try_from(list.len()).unwrap_or(0).saturating_mul(-2)),
+        masked: bool = ((list.len() & !1).saturating_sub(5) == 0),
+        shifted: bool = ((list.len() + (1 << 2)).saturating_sub(6) == 0),
+        largest: bool = (list.len().saturating_add(usize::MAX) == usize::MAX),
+        last: usize = (list.len().checked_sub(1).unwrap_or(7)),
+        wrapped: usize = (list.len().wrapping_sub(1)),
+        product: i64 = (n.checked_mul(2).unwrap_or(1)),
+        is_large: bool = (n.saturating_mul(2) > 9),
+    }
+}
+
+#[test]
 fn the_classes_of_ascii_are_those_of_rust() {
     macro_rules! compare {
         ($($class:ident)*) => {

@@ -121,6 +121,9 @@ impl ExpressionWriter {
     fn leaf(&mut self, ty: Integer) -> Written {
         match self.random.u8(..8) {
             0 => self.literal(ty),
+            // A length has no type in a declaration.
+            7 if ty.name == "usize" => atom("list.len()".to_owned()),
+            7 if self.random.bool() => Written(Level::Cast, format!("list.len() as {}", ty.name)),
             1..=4 if ty == self.main && self.bound > 0 => atom(format!("x{}", self.random.usize(..self.bound))),
             _ if ty == self.main => atom(self.one_of(&["a", "a", "b", "b", "ring[1]", "TABLE[2]"]).to_owned()),
             _ if ty == self.other => atom("c".to_owned()),
@@ -230,7 +233,7 @@ impl ExpressionWriter {
             7 => format!("{receiver}.div_ceil({divisor})"),
             _ => format!(
                 "({receiver}.abs_diff({argument}){} as {})",
-                self.one_of(&["", ".wrapping_add(100)", ".saturating_mul(2)"]),
+                self.one_of(&["", ".wrapping_add(100)", ".saturating_mul(2)", ".saturating_sub(3)"]),
                 ty.name
             ),
         })

@@ -14,6 +14,7 @@
 use super::LocalScope;
 use super::limited::ANY_TYPE;
 use super::numbers::{Number, Unit};
+use super::operands::{is_inverted_constant, is_untyped};
 use super::parts::by_number;
 use super::reduction::Rewritten;
 use crate::analysis::Range;
@@ -67,7 +68,7 @@ impl LocalScope<'_> {
     /// Resolves an operand whose result depends on its width, and returns the range of its type.
     fn with_width(&self, operand: &Operand, expected: Option<&Type>) -> Option<(Number, Range)> {
         let mut number = self.number_as(operand, expected)?;
-        if let (Unit::Any, Some(ty)) = (&number.unit, expected) {
+        if let (Unit::Any | Unit::Count, Some(ty)) = (&number.unit, expected) {
             number.unit = self.unit(ty);
         }
         let Some(limits) = self.limits_of(&number.unit) else {
@@ -143,7 +144,11 @@ impl LocalScope<'_> {
         sides: [&Operand; 2],
         expected: Option<&Type>,
     ) -> Option<Number> {
-        let [left, right] = self.operands_as(sides, expected, &|side, expected| self.bit_operand(side, expected))?;
+        let can_mask = operation == BitOperation::And && !sides.into_iter().all(is_untyped);
+        let [left, right] = self.operands_as(sides, expected, &|side, expected| {
+            let is_mask = can_mask && is_inverted_constant(side);
+            self.bit_operand(side, expected.or(is_mask.then_some(&Type::Int)))
+        })?;
         let unit = self.agree(at, left.unit.clone(), right.unit.clone())?;
         let own_limits =
             if let Unit::Of(ty) = &unit { Range::of_type(self.system, ty) } else { left.range.and(right.range) };

@@ -49,7 +49,7 @@ impl LocalScope<'_> {
         if matches!(divisor.expr, Expr::Literal(_)) {
             return self.check_divisor(decl, &divisor.expr).map(|()| divisor);
         }
-        if !matches!(divisor.unit, Unit::Any | Unit::SumOf(_) | Unit::Of(Type::Int))
+        if !matches!(divisor.unit, Unit::Any | Unit::Count | Unit::SumOf(_) | Unit::Of(Type::Int))
             && !self.is_rust_integer(&divisor.unit)
         {
             let help = format!("convert it: `Int({})`", decl.right);

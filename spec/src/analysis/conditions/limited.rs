@@ -16,14 +16,14 @@ use crate::ir::{Arithmetic, Expr, Literal, Name, Type};
 /// The numbers that every integer type of Rust has.
 pub(super) const ANY_TYPE: Range = Range { low: 0, high: i8::MAX as i128 };
 
+/// The limits of a count that nothing makes a `usize`.
+pub(super) const COUNTS: Range = Range { low: 0, ..Range::INT };
+
 impl LocalScope<'_> {
     /// Lets a length saturate if a `usize` receives it. In Rust it always fits.
     pub(in crate::analysis) fn fit_length(&self, number: Number, target: &Type) -> Option<Number> {
-        let is_usize = self.is_rust_integer(&self.unit(target)) && self.type_name(target) == "usize";
-        let is_length = matches!(number.unit, Unit::Any)
-            && number.expr.contains(Expr::is_count)
-            && number.range.high <= Range::INT.high;
-        if !is_usize || !(is_length || number.expr.is_count()) {
+        let is_length = matches!(number.unit, Unit::Count) && number.range.high <= Range::INT.high;
+        if self.usize_type().as_ref() != Some(target) || !(is_length || number.expr.is_count()) {
             return Some(number);
         }
         number.saturated(Range { low: Range::INT.low, ..Range::of_type(self.system, target) })
@@ -60,20 +60,23 @@ impl LocalScope<'_> {
         let limits = Range::of_type(self.system, ty);
         let keeps = match &number.unit {
             Unit::Of(own) => limits.covers(Range::of_type(self.system, own)),
-            Unit::Any => number.expr.contains(Expr::is_count),
-            Unit::SumOf(_) | Unit::Duration | Unit::Instant => true,
+            Unit::Any => false,
+            Unit::Count | Unit::SumOf(_) | Unit::Duration | Unit::Instant => true,
         };
         let converted = self.converted(name, ty, number)?;
         if keeps { Some(converted) } else { self.wrapped_here(converted, limits) }
     }
 
-    pub(super) fn limited(&self, decl: &LimitedDecl, expected: Option<&Type>) -> Option<Number> {
+    pub(super) fn limited(&self, decl: &LimitedDecl, mut expected: Option<&Type>) -> Option<Number> {
         let mut number = match &decl.number {
             Operand::Conversion(name, value) if matches!(name.as_str(), "Int" | "u64" | "usize") => {
                 return self.widest_cast(name, &self.target(name)?, value);
             }
             Operand::Arithmetic(operation) => {
                 let [left, right] = self.method_operands(operation, expected)?;
+                if matches!(left.unit, Unit::Of(Type::Int)) {
+                    expected = expected.or(Some(&Type::Int));
+                }
                 let is_too_wide =
                     operation.operator == Arithmetic::Mul && left.range.combine(Arithmetic::Mul, right.range).is_none();
                 if is_too_wide && decl.overflow == Overflow::Wrap {
@@ -86,15 +89,12 @@ impl LocalScope<'_> {
             other => self.number(other)?,
         };
         let at = decl.number.location();
-        if let (Unit::Any, Overflow::Saturate) = (&number.unit, decl.overflow)
-            && number.expr.contains(Expr::is_count)
-        {
-            return number.saturated(Range { low: 0, ..Range::INT });
-        }
-        // In `count.unwrap_or(0).saturating_add(1)`, one case has only constants.
         match (&number.unit, expected) {
-            (Unit::Any, _) if ANY_TYPE.covers(number.range) => return Some(number),
-            (Unit::Any, Some(ty)) if !number.expr.contains(Expr::is_count) => number.unit = self.unit(ty),
+            (Unit::Count, Some(ty)) if self.usize_type().as_ref() == Some(ty) => number.unit = self.unit(ty),
+            (Unit::Count, _) if decl.overflow == Overflow::Saturate => return number.saturated(COUNTS),
+            // In `count.unwrap_or(0).saturating_add(1)`, one case has only constants.
+            (Unit::Any | Unit::Count, _) if ANY_TYPE.covers(number.range) => return Some(number),
+            (Unit::Any, Some(ty)) => number.unit = self.unit(ty),
             _ => {}
         }
         let (Unit::Of(ty) | Unit::SumOf(ty)) = &number.unit else {

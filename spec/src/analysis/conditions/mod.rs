@@ -15,6 +15,7 @@ mod known_ranges;
 mod limited;
 mod narrowing;
 mod numbers;
+mod operands;
 mod parts;
 mod paths;
 mod premises;

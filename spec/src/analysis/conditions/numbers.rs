@@ -22,8 +22,10 @@ pub(in crate::analysis) struct Number {
 /// The type of a number, as far as it matters for what the number can be combined with.
 #[derive(Clone)]
 pub(in crate::analysis) enum Unit {
-    /// A constant or a count fits every numeric type.
+    /// A constant fits every numeric type, and so do the product of an `Int` and the distance of signed numbers.
     Any,
+    /// A count or a length fits every numeric type too. In Rust it is a `usize`.
+    Count,
     /// A sum of this newtype's values is one of its values or an `Int`.
     SumOf(Type),
     /// `Int` or a newtype of it.
@@ -55,44 +57,10 @@ pub(super) fn is_computed(operand: &Operand) -> bool {
     )
 }
 
-/// Returns true for a number of constants, which takes its type from its surroundings.
-fn is_untyped(operand: &Operand) -> bool {
-    match (operand, operand.form()) {
-        (Operand::Literal(..), _) => true,
-        (Operand::Arithmetic(it), _) => is_untyped(&it.left) && is_untyped(&it.right),
-        (_, Some(CompoundForm::Bits(BitOperator::Each(_), left, right))) => is_untyped(left) && is_untyped(right),
-        (_, Some(CompoundForm::Bits(_, inner, _) | CompoundForm::Not(inner))) => is_untyped(inner),
-        _ => false,
-    }
-}
-
-/// Resolves an operand for an expected type.
-type ResolveAs<'r> = &'r dyn Fn(&Operand, Option<&Type>) -> Option<Number>;
-
 impl LocalScope<'_> {
     /// Resolves a plain operand as a number.
     pub(in crate::analysis) fn number(&self, operand: &Operand) -> Option<Number> {
         self.number_as(operand, None)
-    }
-
-    /// Resolves two operands that have one type. That of either is expected of the other.
-    pub(super) fn operands_as(
-        &self,
-        sides: [&Operand; 2],
-        expected: Option<&Type>,
-        resolve: ResolveAs<'_>,
-    ) -> Option<[Number; 2]> {
-        let leader = usize::from(is_untyped(sides[0]));
-        let first = resolve(sides[leader], expected);
-        let second = resolve(
-            sides[1 - leader],
-            match &first {
-                Some(Number { unit: Unit::Of(ty) | Unit::SumOf(ty), .. }) => Some(ty),
-                Some(count) if count.expr.contains(Expr::is_count) => expected.or(Some(&Type::Int)),
-                _ => expected,
-            },
-        );
-        Some(if leader == 0 { [first?, second?] } else { [second?, first?] })
     }
 
     fn compound_number(
@@ -180,14 +148,14 @@ impl LocalScope<'_> {
                     Some(ty) if self.system.is_duration(&ty) => Unit::Duration,
                     Some(ty) if ty != Type::Int => Unit::SumOf(ty),
                     Some(ty) => Unit::Of(ty),
-                    None => Unit::Any,
+                    None => Unit::Count,
                 };
                 Some(Number { expr, unit, range: Range::INT })
             }
             Operand::Arithmetic(arithmetic) => self.arithmetic(arithmetic, expected),
             Operand::Limited(limited) => self.limited(limited, expected),
             Operand::Conversion(name, list) if name.text == "len" && !self.scope.types.contains("len") => {
-                Some(Number { expr: self.length(name.at, list)?, unit: Unit::Any, range: Range::INT })
+                Some(Number { expr: self.length(name.at, list)?, unit: Unit::Count, range: Range::INT })
             }
             Operand::Conversion(name, inner) => self.conversion(name, inner),
         }
@@ -221,7 +189,11 @@ impl LocalScope<'_> {
             _ if left.unit.is_time() || right.unit.is_time() => self.time_unit(decl, &left.unit, &right)?,
             Arithmetic::Div | Arithmetic::Rem => {
                 right = self.divisor(decl, right)?;
-                left.unit.clone()
+                if matches!((&left.unit, &right.unit), (Unit::Any, Unit::Count)) {
+                    Unit::Count
+                } else {
+                    left.unit.clone()
+                }
             }
             Arithmetic::Mul => self.product(decl.at, left.unit.clone(), right.unit.clone())?,
             Arithmetic::Add | Arithmetic::Sub | Arithmetic::Min | Arithmetic::Max | Arithmetic::Bits(..) => {
@@ -245,7 +217,7 @@ impl LocalScope<'_> {
         };
         let expr = match (range.constant(), &unit) {
             (Some(millis), Unit::Duration) => self.duration(millis),
-            (Some(value), Unit::Any | Unit::SumOf(_) | Unit::Of(_)) => Expr::Literal(Literal::Int(value)),
+            (Some(value), Unit::Any | Unit::Count | Unit::SumOf(_) | Unit::Of(_)) => Expr::Literal(Literal::Int(value)),
             _ => Expr::Arithmetic(decl.operator, Box::new(left.expr), Box::new(right.expr)),
         };
         Some(Number { expr, unit, range })
@@ -255,7 +227,10 @@ impl LocalScope<'_> {
     fn product(&self, at: SpanId, left: Unit, right: Unit) -> Option<Unit> {
         match (left, right) {
             (Unit::Duration | Unit::Instant, _) | (_, Unit::Duration | Unit::Instant) => None,
-            (Unit::Any | Unit::Of(Type::Int), unit) | (unit, Unit::Any | Unit::Of(Type::Int)) => Some(unit),
+            (Unit::Count, Unit::Any) => Some(Unit::Count),
+            (Unit::Of(Type::Int), Unit::Count) => Some(Unit::Any),
+            (Unit::Any | Unit::Count | Unit::Of(Type::Int), unit)
+            | (unit, Unit::Any | Unit::Count | Unit::Of(Type::Int)) => Some(unit),
             (left, right) if self.is_rust_integer(&left) && self.is_rust_integer(&right) => self.agree(at, left, right),
             (Unit::SumOf(one) | Unit::Of(one), Unit::SumOf(other) | Unit::Of(other)) => {
                 let (one, other) = (self.type_name(&one), self.type_name(&other));
@@ -275,7 +250,8 @@ impl LocalScope<'_> {
                 let message = format!("{} and {} are different types", left.noun(), right.noun());
                 self.wrong_place(at, &message, "write a duration with its unit, as `0s`, and an instant as `now + 1h`")
             }
-            (Unit::Any, unit) | (unit, Unit::Any) => Some(unit),
+            (Unit::Count, Unit::Any) => Some(Unit::Count),
+            (Unit::Any | Unit::Count, unit) | (unit, Unit::Any | Unit::Count) => Some(unit),
             (Unit::SumOf(_), Unit::Of(Type::Int)) | (Unit::Of(Type::Int), Unit::SumOf(_)) => Some(Unit::Of(Type::Int)),
             (Unit::SumOf(one), Unit::SumOf(other)) if one != other => Some(Unit::Of(Type::Int)),
             (Unit::SumOf(one), Unit::SumOf(_)) => Some(Unit::SumOf(one)),

@@ -4,7 +4,9 @@
 //! constants, computations, conditions, and values that are built of such.
 
 use super::LocalScope;
+use super::limited::{ANY_TYPE, COUNTS};
 use super::numbers::{Unit, is_computed};
+use crate::analysis::Range;
 use crate::analysis::types::type_of;
 use crate::ast::{
     Aggregate, BitOperator, Compound, CompoundForm, ConditionDecl, Constructor, LiteralDecl, Operand, ValueDecl,
@@ -223,17 +225,20 @@ impl LocalScope<'_> {
     /// Returns `Some(number)` where a number is in the range of its type, and else `None`.
     fn if_it_fits(&self, at: SpanId, operand: &Operand) -> Option<Operand> {
         let number = self.number(operand)?;
-        if matches!(number.unit, Unit::Any) && super::limited::ANY_TYPE.covers(number.range) {
-            return Some(Operand::some(at, operand.clone()));
-        }
-        let (Unit::Of(ty) | Unit::SumOf(ty)) = &number.unit else {
-            return self.wrong_place(
-                at,
-                "this is no integer with a type, so it has no limit",
-                "give it one, as in `0u8`",
-            );
+        // The product of an `Int` has no type, so the receiver sets the limits.
+        let unit = match (number.unit, operand) {
+            (Unit::Any, Operand::Arithmetic(operation)) => self.number(&operation.left)?.unit,
+            (unit, _) => unit,
         };
-        let limits = crate::analysis::Range::of_type(self.system, ty);
+        let limits = match &unit {
+            Unit::Any if ANY_TYPE.covers(number.range) => return Some(Operand::some(at, operand.clone())),
+            Unit::Count => COUNTS,
+            Unit::Of(ty) | Unit::SumOf(ty) => Range::of_type(self.system, ty),
+            Unit::Any | Unit::Duration | Unit::Instant => {
+                let message = "this is no integer with a type, so it has no limit";
+                return self.wrong_place(at, message, "give it one, as in `0u8`");
+            }
+        };
         let within =
             |comparison, end| ConditionDecl::Compare(comparison, at, operand.clone(), Operand::integer(at, end));
 

@@ -26,7 +26,7 @@ impl Unit {
         match self {
             Self::Duration => "a duration",
             Self::Instant => "an instant",
-            Self::Any | Self::SumOf(_) | Self::Of(_) => "a number",
+            Self::Any | Self::Count | Self::SumOf(_) | Self::Of(_) => "a number",
         }
     }
 }
