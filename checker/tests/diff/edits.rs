@@ -152,7 +152,7 @@ fn operands<'t>(condition: &'t str, operator: &str) -> Vec<&'t str> {
     let mut operands = Vec::new();
     let (mut depth, mut start) = (0, 0);
     for (at, letter) in condition.char_indices() {
-        depth += i32::from("([".contains(letter)) - i32::from(")]".contains(letter));
+        depth += i32::from("([{".contains(letter)) - i32::from(")]}".contains(letter));
         if depth == 0 && at >= start && condition[at..].starts_with(operator) {
             operands.push(&condition[start..at]);
             start = at + operator.len();
