@@ -1,7 +1,7 @@
 //! The maker of values, and the test of what enters a Rust type.
 
-use selvedge_spec::interpret::admits;
 use selvedge_spec::interpret::wire::{decode_value, encode_value};
+use selvedge_spec::interpret::{Value, admits};
 use selvedge_spec::ir::{Entering, Legality, RustType, System, Type};
 use selvedge_spec::values::{different, doubts, legible, nth, sample, simplest};
 use selvedge_spec::{declare_model, source};
@@ -39,6 +39,19 @@ const TYPES: [(&str, usize, bool); 17] = [
     ("type T = u64 like \"one\";", 1, true),
     ("type T = rust_decimal::Decimal like 0.5;", 1, true),
 ];
+
+#[test]
+fn a_number_beyond_64_bits_with_a_sign_is_no_int() {
+    for types in ["newtype T(Int);", "record T { n: Int }"] {
+        let (system, ty) = declared(types);
+        let [low, high] = [i64::MIN, i64::MAX].map(i128::from);
+        for (number, is_admitted) in [(low - 1, false), (low, true), (high, true), (high + 1, false)] {
+            let number = Value::Int(number);
+            let value = if types.starts_with("record") { Value::Record([Some(number)].into()) } else { number };
+            assert_eq!(admits(&system, &ty, &value), is_admitted, "{types} {value:?}");
+        }
+    }
+}
 
 #[test]
 fn every_made_value_is_legal() {

@@ -4,7 +4,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 use selvedge_spec::interpret::{Row, Value};
-use selvedge_spec::ir::{Limit, System, Type, TypeKind};
+use selvedge_spec::ir::{IntRange, Limit, System, Type, TypeKind};
 use selvedge_spec::values::{simplest, text};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -135,16 +135,13 @@ impl CandidateValues {
     pub(crate) fn values(&self, system: &System, ty: &Type) -> Vec<Value> {
         let values: Vec<Value> = match ty {
             Type::Bool => vec![Value::Bool(false), Value::Bool(true)],
-            Type::Int => self.numbers.iter().map(|number| Value::Int(*number)).collect(),
+            Type::Int => self.numbers_in(IntRange::INT),
             Type::Timestamp => self.instants.iter().map(|instant| Value::Timestamp(*instant)).collect(),
             Type::String => self.texts.iter().map(|text| Value::Text(Arc::clone(text))).collect(),
             Type::List(item) | Type::Set(item) => lists_of(&self.values(system, item)),
             Type::Ref(entity) => return self.values(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => {
-                    let admitted = self.numbers.iter().filter(|number| range.contains(**number));
-                    admitted.map(|number| Value::Int(*number)).collect()
-                }
+                TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => self.numbers_in(*range),
                 TypeKind::Newtype(_, Limit::None | Limit::Length(_)) if *system.underlying_type(ty) == Type::String => {
                     self.texts.iter().map(|candidate| text(system, ty, candidate)).collect()
                 }
@@ -155,6 +152,10 @@ impl CandidateValues {
             Type::Json => Vec::new(),
         };
         if values.is_empty() { vec![simplest(system, ty)] } else { values }
+    }
+
+    fn numbers_in(&self, range: IntRange) -> Vec<Value> {
+        self.numbers.iter().filter(|number| range.contains(**number)).map(|number| Value::Int(*number)).collect()
     }
 }
 

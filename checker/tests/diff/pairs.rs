@@ -80,6 +80,16 @@ fn limits_and_effects_far_from_every_bound_are_found_without_z3() {
 }
 
 #[test]
+fn no_example_has_a_number_beyond_its_type() {
+    for (old, new) in
+        [(">= 9223372036854775807", "== 9223372036854775807"), ("<= -9223372036854775808", "== -9223372036854775808")]
+    {
+        let compared = compared(&[("> 1000000", old)], &[("> 1000000", new)], false, 2_000);
+        assert_ne!(compared.exit(), Violated, "{}", text(&compared, "old", "new"));
+    }
+}
+
+#[test]
 fn an_example_has_a_path_without_needless_commands() {
     let compared = compared(&[], &[(">= 9", ">= 7")], false, 100_000);
     let witness: Json = serde_json::from_str(compared.changes[0].witness.as_ref().expect("an example")).expect("JSON");

@@ -1,7 +1,7 @@
-//! Range checks for newtypes of `Int` and `String`.
+//! Range checks for numbers and texts.
 
 use super::{EvalError, Input, Value};
-use crate::ir::{Command, Field, Lengths, Limit, System, Type, TypeKind};
+use crate::ir::{Command, Field, IntRange, Lengths, Limit, System, Type, TypeKind};
 
 /// Checks that all inputs are within the ranges of their types.
 ///
@@ -22,6 +22,7 @@ fn admits_field(system: &System, field: &Field, value: Option<&Value>) -> bool {
 #[must_use]
 pub fn admits(system: &System, ty: &Type, value: &Value) -> bool {
     match (ty, value) {
+        (Type::Int, Value::Int(number)) => IntRange::INT.contains(*number),
         (Type::Ref(entity), value) => admits(system, system.identity(*entity), value),
         (Type::List(item) | Type::Set(item), Value::List(items)) => {
             items.iter().all(|value| admits(system, item, value))
