@@ -149,11 +149,13 @@ fn random_declarations_get_the_verdicts_of_plain_zones() {
     let declarations = Generator::all().with(Time).declarations_with_each(kinds);
     let small = declarations.filter_map(|drawn| Some((plain_zones(&crate::random::parsed(&drawn))?, drawn)));
 
+    // Without clocks, a counter that only deadlines keep small grows until the memory is full.
+    let options = Options { limits: Limits { bytes: Some(64 << 20), ..Limits::default() }, ..Options::default() };
     let [mut shortened, mut without_zones, mut paths] = [0; 3];
     for (expected, drawn) in small.take(count) {
         // Where zones follow, the check itself fails if they find what the search without clocks has excluded.
         let declaration = &expected.declaration;
-        let report = check_with_clocks_last(declaration, &declaration.lowered, &Options::default());
+        let report = check_with_clocks_last(declaration, &declaration.lowered, &options);
         let report = report.unwrap_or_else(|error| panic!("{}: {drawn}", error.message));
         assert_same_verdicts(&expected, &report, &drawn);
 
